@@ -82,8 +82,8 @@ void LogWriter::follow_files(api::ReadNotes& notes) {
     notes.add({cell.record.collection, {cell.column}}, cell.record.key);
 }
 
-std::string LogWriter::write_new_lines(Json line, const std::vector<std::string>& keys,
-                                       base::Time now) {
+std::string LogWriter::write_new_lines(Json line, std::vector<std::string> keys, base::Time now) {
+    std::ranges::sort(keys);  // the order of the answer can be that of a private column
     const std::hash<std::string> hash;
     const auto subject = hash(base::write_json(line));
     line.set("at", now.seconds);

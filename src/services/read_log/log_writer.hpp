@@ -47,8 +47,7 @@ class LogWriter {
 
   private:
     void follow_files(api::ReadNotes& notes);
-    std::string write_new_lines(base::Json line, const std::vector<std::string>& keys,
-                                base::Time now);
+    std::string write_new_lines(base::Json line, std::vector<std::string> keys, base::Time now);
     void append_pending_gap(base::Time now);
     void append(std::string_view lines, base::Time now);
 

@@ -11,6 +11,7 @@
 #include "base/loose_json.hpp"
 #include "client/errors.hpp"
 #include "client/sign_in.hpp"
+#include "os/file.hpp"
 #include "test_node/service_account.hpp"
 #include "test_node/test_node.hpp"
 
@@ -86,6 +87,34 @@ struct LogOfReads : testing::Test {
     const test_node::User& alice = node.user("alice");
     Lines known;
 };
+
+TEST(LogOfChoices, names_no_records_that_a_private_choice_selects_or_sorts) {
+    test_node::TestNode node{{R"(contract votes version 1;
+        collection ballots {
+            key voter: string(1..9); letter: private string(1..1); agrees: private bool;
+            name: private string(1..9); create by clerk;
+        }
+        view "For A" = ballots where letter == "A";)",
+                              {{"alice", {"clerk", "reads_ballots"}}}}};
+    const auto& alice = node.user("alice");
+    const auto& admin = node.user("founder");
+    alice.submit(R"([
+        {"action":"create_ballot","record":{"voter":"X","letter":"A","agrees":true,"name":"Zoe"}},
+        {"action":"create_ballot","record":{"voter":"Y","letter":"B","agrees":false,"name":"Ada"}}
+    ])");
+    const auto list_keys = [&](const std::string& query) {
+        node.clock().sleep_for(std::chrono::minutes{10});
+        alice.node.get_signed_in("/v1/private/ballots?" + query, &alice.key);
+        const auto page = admin.node.get_signed_in("/v1/reads", &admin.key);
+        return loose::list_texts(page.find("reads")->array()->at(0), "keys");
+    };
+    for (const char* query : {"where.letter=A", "view=For%20A", "sort=-agrees&limit=1"})
+        EXPECT_TRUE(list_keys(query).empty()) << query;
+    EXPECT_EQ(list_keys("q=Zoe"), std::vector<std::string>{"X"});
+    EXPECT_EQ(list_keys("sort=name").size(), 2U);
+    for (const auto& file : std::filesystem::directory_iterator{node.path_of("reads")})
+        EXPECT_FALSE(os::read_file(file.path(), 1 << 20).value().contains(R"(["Y","X"])"));
+}
 
 TEST_F(LogOfReads, has_each_way_in_which_values_leave) {
     take_new();

@@ -20,7 +20,7 @@ std::string_view read_raw_string(std::string_view text, std::size_t quote) {
 }  // namespace
 
 void ReadNotes::add(Subject subject, std::string key) {
-    keys_[std::move(subject)].push_back(std::move(key));
+    keys_[std::move(subject)].push_back(omits_keys_ ? "" : std::move(key));
 }
 
 void ReadNotes::add_all(const ReadNotes& part) {

@@ -38,6 +38,8 @@ class ReadNotes {
                     const IsShown& is_shown);
     /// Adds the records and the keys of files of an answer that becomes a part of this one.
     void add_all(const ReadNotes& part);
+    /// From now on, it names no record.  Call it if their selection or order would reveal a value.
+    void omit_keys() { omits_keys_ = true; }
     /// The answer is the plain content of the private file with this hex root.
     void set_download(std::string_view root) { download_ = root; }
 
@@ -52,6 +54,7 @@ class ReadNotes {
     std::map<Subject, std::vector<std::string>> keys_;
     std::map<std::string, Cell> files_;
     std::string download_;
+    bool omits_keys_ = false;
 };
 
 }  // namespace api
