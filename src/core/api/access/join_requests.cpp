@@ -195,7 +195,8 @@ Response JoinRequests::find(const Request& request, const ledger::State& state,
                             base::Time now) const {
     const auto code = parse_join_code(request.route.values.at("request"));
     const bool is_waiting = std::ranges::any_of(entries_, [&](const Entry& entry) {
-        return entry.applicant.code == code && entry.is_open(state, now);
+        return !entry.applicant.organisation.empty() && entry.applicant.code == code &&
+               entry.is_open(state, now);
     });
     return json_response(Json::object({{"waiting", is_waiting}}));
 }
