@@ -28,11 +28,9 @@ TEST(StrangerLimits, each_address_and_all_together_have_a_budget) {
 TEST(StrangerLimits, few_requests_wait_even_without_a_rate) {
     StrangerLimits limits{0};
     std::vector<StrangerLimits::Slot> slots(StrangerLimits::kWaitingMax);
-    std::vector<StrangerLimits::Slot> copies;
-    for (auto& slot : slots) copies.push_back(slot = limits.take_slot().value());
-    copies.clear();
+    for (auto& slot : slots) slot = limits.take_slot().value();
     EXPECT_FALSE(limits.take_slot().has_value());
-    slots.pop_back();
+    slots.back() = slots.front();  // a copy does not count
     EXPECT_TRUE(limits.take_slot().has_value());
 }
 
