@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/loose_json.hpp"
+#include "ledger/organisations/record_lists.hpp"
 #include "registers/catalog.hpp"
 
 namespace api {
