@@ -2,6 +2,7 @@
 #pragma once
 #include <fmt/format.h>
 
+#include "client/client.hpp"
 #include "client/node.hpp"
 #include "client/node_reply.hpp"
 #include "programs/jotchain/cli/io.hpp"

@@ -11,7 +11,7 @@
 #include "base/loose_json.hpp"
 #include "client/errors.hpp"
 #include "client/sign_in.hpp"
-#include "os/file.hpp"
+#include "os/whole_file.hpp"
 #include "test_node/service_account.hpp"
 #include "test_node/test_node.hpp"
 

@@ -10,6 +10,7 @@
 #include <ranges>
 #include <utility>
 
+#include "base/loose_json.hpp"
 #include "base/time_text.hpp"
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
