@@ -48,7 +48,8 @@ void ExpectedReads::add_history(const std::string& way, const std::string& key,
 }
 
 void ExpectedReads::add_total(const Column& column, bool required) {
-    const bool names_records = user_ == kPartialUser;
+    const bool is_choice = column.type == Type::choice || column.type == Type::boolean;
+    const bool names_records = user_ == kPartialUser && !is_choice;
     for (const auto& record : model_.list_records(model_.today))
         add({"totals", names_records ? record.key : "", column.id},
             expect_present(record.key, column), required);
