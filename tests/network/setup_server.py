@@ -60,6 +60,7 @@ def check_link_endings() -> tuple[str, list[str]]:
     """Creates the network.  Returns the code of the sheet, and the secrets of all links."""
     assert not server.set_up(*OPTIONS, "--acme-seconds", 1, code=3)
     assert "Disable caddy.service" in server.output and "the DNS has it" in server.output
+    assert "--acme internal" in server.output, server.output
     server.add_to_dns()
     first = server.set_up(*OPTIONS)
     (code,) = re.findall(r"Code +(\S+)", server.output)
