@@ -171,6 +171,7 @@ export function JoinNetwork(props: Props): JSX.Element {
   const advice = join.organisation
     ? t.invitation.tellManager(join.organisation, join.url)
     : t.account.tellCode(t.organisations.inviter);
+  const continues = join.organisation ? t.invitation.serverContinues : t.account.continues;
   return (
     <Card title={t.account.almost}>
       <p role="alert">{advice}</p>
@@ -178,7 +179,7 @@ export function JoinNetwork(props: Props): JSX.Element {
         <code>{join.code}</code>
       </p>
       <Problem text={join.problem} />
-      <p class="under">{isCutOff ? t.invitation.noNews : t.account.continues}</p>
+      <p class="under">{isCutOff ? t.invitation.noNews : continues}</p>
     </Card>
   );
 }

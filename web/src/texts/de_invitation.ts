@@ -23,6 +23,7 @@ const texts: InvitationTexts = {
     serverName: "Name dieses Servers",
     tellManager: (id, url) =>
       `Nennen Sie diesen Code der Leitung von „${id}“. Sie findet die Anfrage unter ${url}:`,
+    serverContinues: "Sie können diese Seite schließen. Der Server startet nach der Aufnahme.",
     serverDeclined:
       "Sprechen Sie mit der Leitung Ihrer Organisation. Danach können Sie erneut anfragen.",
     trial: "Zum Ausprobieren auf Ihrem Computer lassen Sie sudo und --domain NAME weg.",

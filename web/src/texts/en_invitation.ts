@@ -20,6 +20,7 @@ const texts = {
     serverName: "Name of this server",
     tellManager: (id: string, url: string) =>
       `Tell this code to a manager of “${id}”, who finds the request at ${url}:`,
+    serverContinues: "You can close this page. The server starts when it is admitted.",
     serverDeclined: "Talk to a manager of your organisation. You can then ask again.",
     trial: "To try it on your own computer, leave out sudo and --domain NAME.",
     manual: "Read the manual",
