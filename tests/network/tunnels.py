@@ -5,46 +5,21 @@ import re
 import socket
 import subprocess
 
-from netns.nodes import PORT, HostedNode
+from netns.nodes import HostedNode
 
-from certificates import Certificate
-from harness import ENV, FOLDER, course, wait_for
+from harness import course, wait_for
 from histories import WRITER, wait_for_status
-from netns.namespaces import Host, Router, Switch, run, skip_without
+from netns.caddy_hosts import INTERNET, add_host_name, start_behind_caddy
+from netns.namespaces import Host, Router
 
-internet = Switch("203.0.113.0/24")
-router = Router(internet)
-authority = Certificate("authority")
-ENV["SSL_CERT_FILE"] = str(authority.path)
-hosts_file = FOLDER / "hosts"
-hosts_file.write_text("")
-with skip_without("another /etc/hosts"):
-    run(f"mount --bind {hosts_file} /etc/hosts")  # only in the mount namespace of this test
-
-
-def start_behind_caddy(node, *options, **settings):
-    """Closes the port for peers."""
-    name = f"{node.name}.test"
-    site = Certificate(node.name, name, authority)
-    hosts_file.write_text(f"{hosts_file.read_text()}{node.host.line.address} {name}\n")
-    node.host.run("nft -f -", f"""
-        add table ip firewall
-        add chain ip firewall incoming {{ type filter hook input priority 0; }}
-        add rule ip firewall incoming iif != lo tcp dport {PORT} drop\n""")
-    (folder := FOLDER / f"caddy_{name}").mkdir()
-    (folder / "Caddyfile").write_text(f"{{\nadmin off\nauto_https off\n}}\nhttps://{name} {{\n"
-                                      f"tls {site.path} {site.key}\nreverse_proxy 127.0.0.1:8001\n}}\n")
-    with node.host.entered():
-        subprocess.Popen(["caddy", "run"], cwd=folder, env={"HOME": str(folder)}, stderr=subprocess.DEVNULL)
-    return node.start("--api-port", 8001, "--api-proxy", "--api-origin", f"https://{name}", "--api-origin",
-                      "http://127.0.0.1:8001", "--announce", f"{name}:{PORT}", *options, **settings)
+router = Router(INTERNET)
 
 
 def list_ways(node):
     return {site["name"]: site.get("way") for site in node.get("/v1/sites", signed_in=True)["sites"]}
 
 
-founder = start_behind_caddy(HostedNode("founder", Host(internet)).create_network(closed=True), "--alone", mine=True)
+founder = start_behind_caddy(HostedNode("founder", Host(INTERNET)).create_network(closed=True), "--alone", mine=True)
 assert "&x.https=https://founder.test" in founder.magnet.replace("%3A", ":").replace("%2F", "/")
 
 office = HostedNode("office", Host(router.lan))
@@ -75,8 +50,8 @@ wait_for("a direct connection alone", lambda: office.peers() == {founder.address
 office.cli("submit", "--final", course(2))
 
 # A member's origin leads to another machine of the office.
-printer, partner = Host(router.lan), HostedNode("partner", Host(internet))
-hosts_file.write_text(f"{hosts_file.read_text()}{printer.line.address} partner.test\n")
+printer, partner = Host(router.lan), HostedNode("partner", Host(INTERNET))
+add_host_name(printer, "partner.test")
 with printer.entered():
     listener = socket.create_server(("", 443))
 partner.cli("wallet", "new", "--name", "partner")
@@ -98,7 +73,7 @@ assert listener.accept()[1][0] == office.host.line.address
 for node in founder, office:
     node.kill()
 
-source, newcomer = HostedNode("source", Host(internet)), HostedNode("newcomer", Host(router.lan))
+source, newcomer = HostedNode("source", Host(INTERNET)), HostedNode("newcomer", Host(router.lan))
 source.home.mkdir(0o700)
 subprocess.run([WRITER, source.home], check=True)
 start_behind_caddy(source)

@@ -25,8 +25,9 @@ class Certificate:
         self.subject = x509.Name.from_rfc4514_string(f"CN={file}")
         signer = issuer or self
         now, day = datetime.datetime.utcnow(), datetime.timedelta(days=1)
+        first = datetime.datetime(2020, 1, 1)  # The clocks of stored registers show the past.
         builder = x509.CertificateBuilder(signer.subject, self.subject, self.private.public_key(),
-                                          x509.random_serial_number(), now - 2 * day, now + (-day if expired else day))
+                                          x509.random_serial_number(), first, now + (-day if expired else day))
         builder = builder.add_extension(x509.BasicConstraints(ca=not name, path_length=None), critical=True)
         # Python 3.13 requires these extensions.
         for identifier in (x509.SubjectKeyIdentifier.from_public_key(self.private.public_key()),

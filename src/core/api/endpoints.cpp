@@ -227,7 +227,8 @@ Outcome get_welcome(const NodeRequest& request) {
 }
 
 Outcome open_tunnel(const NodeRequest& request) {
-    auto tunnel = admit_tunnel(request.http, request.view, request.info);
+    jose::Verifier verifier;
+    auto tunnel = admit_tunnel(request.http, request.view, request.info, verifier);
     return tunnel ? Outcome{std::move(*tunnel)} : Outcome{std::move(tunnel.error())};
 }
 

@@ -13,7 +13,8 @@ namespace api {
 namespace {
 
 std::optional<base::WalletId> find_pass_holder(std::string_view authorization,
-                                               const engine::View& view, const NodeInfo& info) {
+                                               const engine::View& view, const NodeInfo& info,
+                                               jose::Verifier& verifier) {
     const std::string_view scheme = wire::kPassScheme;
     if (!authorization.starts_with(scheme)) return std::nullopt;
     for (const auto& origin : info.tunnel_origins) {
@@ -23,7 +24,7 @@ std::optional<base::WalletId> find_pass_holder(std::string_view authorization,
         if (!pass) continue;
         const auto wallet = ledger::find_wallet_by_key(view.tip->state, pass->jws.kid);
         const bool is_valid = pass->is_valid_at(view.now) && wallet && !wallet->revoked &&
-                              jose::Verifier{}.verify(pass->jws, wallet->key);
+                              verifier.verify(pass->jws, wallet->key);
         return is_valid ? std::optional{wallet->id} : std::nullopt;
     }
     return std::nullopt;
@@ -32,8 +33,8 @@ std::optional<base::WalletId> find_pass_holder(std::string_view authorization,
 }  // namespace
 
 std::expected<TunnelRequest, Response> admit_tunnel(const Request& request,
-                                                    const engine::View& view,
-                                                    const NodeInfo& info) {
+                                                    const engine::View& view, const NodeInfo& info,
+                                                    jose::Verifier& verifier) {
     if (info.tunnel_origins.empty())
         return std::unexpected{
             problem(404, "Not Found",
@@ -50,7 +51,8 @@ std::expected<TunnelRequest, Response> admit_tunnel(const Request& request,
                            {"Connection", "Upgrade"},
                            {"Sec-WebSocket-Accept", accept_websocket_key(request.websocket_key)}}}};
     tunnel.is_trial = query_value(request.query, "trial") == "true";
-    if (!tunnel.is_trial) tunnel.wallet = find_pass_holder(request.authorization, view, info);
+    if (!tunnel.is_trial)
+        tunnel.wallet = find_pass_holder(request.authorization, view, info, verifier);
     if (tunnel.is_trial || tunnel.wallet || !demands_pass(view)) return tunnel;
     // All causes get one answer, so that an outsider does not learn whether a key is registered.
     auto refusal = problem(401, "Unauthorized", "A tunnel needs the valid pass of a member.");

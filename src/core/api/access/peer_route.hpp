@@ -10,6 +10,7 @@
 #include "api/request.hpp"
 #include "api/status/node_info.hpp"
 #include "engine/view.hpp"
+#include "jose/jws.hpp"
 
 namespace api {
 
@@ -21,7 +22,8 @@ struct TunnelRequest {
 
 /// Checks at most one signature.
 std::expected<TunnelRequest, Response> admit_tunnel(const Request& request,
-                                                    const engine::View& view, const NodeInfo& info);
+                                                    const engine::View& view, const NodeInfo& info,
+                                                    jose::Verifier& verifier);
 
 /// Returns true unless the network is open, or the node recovers from a restore.  It may then not
 /// know the present members.

@@ -16,12 +16,15 @@ struct RollCallTest : testing::Test {
     static constexpr wire::PeerId kOther{2};
     TestNetwork net;
     base::Time now{chain::kStart + 100};
-    Engine engine{{.site = SiteIdentity{net.key("founder").id(), "0.8.0"}}, net.chain->genesis()};
+    std::optional<Engine> engine{std::in_place,
+                                 Options{.site = SiteIdentity{net.key("founder").id(), "0.8.0"}},
+                                 net.chain->genesis()};
     std::shared_ptr<const View> view;
     std::vector<SiteNote> own_notes;
     std::map<wire::PeerId, std::vector<std::string>> sent;  // the tokens
 
-    RollCallTest() {
+    RollCallTest() { start(); }
+    void start() {
         for (const std::int64_t height : {1, 2})
             step(BlockRestored{net.chain->tip()->ancestor({height})->content});
         connect(kAlice, "alice");
@@ -29,7 +32,7 @@ struct RollCallTest : testing::Test {
     }
     base::WalletId id(const std::string& who) { return {net.key(who).id().hash}; }
     void step(Event event) {
-        for (auto& effect : engine.step(std::move(event), now)) {
+        for (auto& effect : engine.value().step(std::move(event), now)) {
             if (const auto* published = std::get_if<PublishView>(&effect)) view = published->view;
             if (const auto* message = std::get_if<SendSiteMessage>(&effect))
                 for (auto& token :
@@ -80,6 +83,19 @@ TEST_F(RollCallTest, signs_only_after_a_change_and_at_most_every_ten_seconds) {
     ASSERT_EQ(own_notes.size(), 2U);
     EXPECT_EQ(own_notes.back().facts.connections.size(), 2U);
     EXPECT_EQ(sent[kAlice].back(), own_notes.back().jws.token);
+}
+
+TEST_F(RollCallTest, a_witness_whose_last_vote_is_above_the_chain_reports_that_it_waits) {
+    const auto report = [&](const VoteMemory& last_vote) {
+        const auto key = net.key("founder").id();
+        Options options{.site = SiteIdentity{key, "0.8.0"}};
+        options.witnesses.push_back({key, last_vote});
+        engine.emplace(std::move(options), net.chain->genesis());
+        start();
+        return own_notes.back().facts.voting;
+    };
+    EXPECT_EQ(report(kNeverVoted), SiteVoting::yes);
+    EXPECT_EQ(report({{0}, {40}}), SiteVoting::waits);
 }
 
 TEST_F(RollCallTest, keeps_and_forwards_only_a_higher_counter) {
