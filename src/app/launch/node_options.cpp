@@ -140,7 +140,7 @@ void add_node_options(cli::Command& command, NodeOptions& options) {
     command.add_flag("--mine", node.mine, "mine, and vote if the wallet is a witness")
         .if_off("Transactions remain pending unless another node mines.")
         .if_on("The node needs its wallet, and mines only if the wallet may do so.");
-    command.add_flag("--alone", node.alone, "mine even if no peer is connected")
+    command.add_flag("--alone", node.alone, "mine and show private values even if no peer is connected")
         .if_off("A miner without peers waits, unless no other wallet has the role miner.")
         .if_on("A node that is cut off mines blocks that the network may replace later.");
     command
@@ -164,7 +164,7 @@ void add_node_options(cli::Command& command, NodeOptions& options) {
         .add_text("--listen ADDRESS", node.listen,
                   "local address for connections of peers; 0.0.0.0 allows other machines, and "
                   ":: allows them with IPv6 too")
-        .if_wrong("With a loopback address, no other machine can connect to the node, and the "
+        .if_wrong("With a loopback address, no other machine can connect directly, and the "
                   "traffic of --tracker, --dht, --lsd and --upnp stays on this machine. With a "
                   "public address, anyone who has the magnet link can read an open network.");
     command
@@ -177,7 +177,7 @@ void add_node_options(cli::Command& command, NodeOptions& options) {
         .add_list("--announce HOST:PORT", node.announce,
                   "address of this node in the magnet link, if it differs from --listen and "
                   "--port; the other members save the first one")
-        .if_wrong("Nodes that join with the link cannot reach this node.");
+        .if_wrong("Nodes that join with the link cannot reach this node directly.");
     command
         .add_list("--peer HOST:PORT", node.peers,
                   "also connect to this peer, or through its HTTPS address https://HOST")
@@ -207,7 +207,7 @@ void add_node_options(cli::Command& command, NodeOptions& options) {
                   "to everyone")
         .if_on("Anyone on the internet can find the node and read an open network.");
     command.add_flag("--upnp", node.upnp, "ask the router to forward the port for peers")
-        .if_off("Peers cannot connect to a node behind a router, unless you forward the port.")
+        .if_off("Peers cannot connect directly to a node behind a router, unless you forward the port.")
         .if_on("The port for peers may become reachable from the internet.");
     command
         .add_number("--connections-per-address NUMBER", node.connections_per_address, {1, 400},
@@ -254,7 +254,7 @@ void add_node_options(cli::Command& command, NodeOptions& options) {
     command
         .add_list("--api-origin URL", node.api_origins,
                   "accept logins only for this address, such as that of a reverse proxy; can be "
-                  "repeated (default: the addresses on which the API listens)")
+                  "repeated; with https://, the node also accepts tunnels there (default: the addresses on which the API listens)")
         .if_wrong("The node refuses logins.");
     command
         .add_list("--cors-origin URL", node.cors_origins,
