@@ -37,6 +37,7 @@ void add_commands(cli::CommandLine& line) {
 #define GROUP(name, summary, example) line.add_group({name, summary, {}, example});
 #define COMMAND(name) add_##name(line);
 #include "programs/jotchain/commands.def"
+#include "store/ownership.hpp"
 #undef SECTION
 #undef GROUP
 #undef COMMAND
@@ -74,17 +75,28 @@ int fail(const std::exception& error, int exit_code) {
     return exit_code;
 }
 
-/// Refuses a data directory of format 0 before the command can touch it.  For that of the
-/// service, it adopts the proxy and the authorities of the units.
-void enter_home(const cli::Command& command) {
+/// Returns an empty text if the command has none.
+std::string find_home(const cli::Command& command) {
     for (const auto& option : command.option_infos()) {
         if (option.name != "--home") continue;
         const auto given = command.given_values(option);
-        const auto& home = given.empty() ? option.preset.front() : given.front();
-        if (home.empty()) continue;
-        store::refuse_format_0(home);
-        if (store::is_service_home(home)) hosting::adopt_service_environment();
+        return given.empty() ? option.preset.front() : given.front();
     }
+    return {};
+}
+
+/// Refuses a data directory of format 0 before the command can touch it.  For that of the
+/// service, it adopts the proxy and the authorities of the units.
+void run_in_home(const cli::Command& command, const std::string& home) {
+    store::refuse_format_0(home);
+    if (store::is_service_home(home)) hosting::adopt_service_environment();
+    try {
+        command.run();
+    } catch (...) {
+        store::give_files_to_owner(home);
+        throw;
+    }
+    store::give_files_to_owner(home);
 }
 
 /// Returns the exit code, which cli/exit_code.hpp explains.
@@ -102,8 +114,11 @@ int run_command_line(int argc, char** argv) {
         add_commands(line);
         const auto* command = line.parse(argc, argv, std::cout);
         if (command == nullptr) return 0;
-        if (command != &line.get("verify")) enter_home(*command);  // it seldom needs the directory
-        command->run();
+        const auto home = find_home(*command);
+        if (home.empty() || command == &line.get("verify"))  // it seldom needs the directory
+            command->run();
+        else
+            run_in_home(*command, home);
         return 0;
     } catch (const ExitCode& code) {
         return code.value;

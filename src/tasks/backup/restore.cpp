@@ -17,6 +17,7 @@
 #include "client/wallets/key_files.hpp"
 #include "os/file.hpp"
 #include "store/file_names.hpp"
+#include "store/ownership.hpp"
 #include "store/restore_mark.hpp"
 #include "store/restored_files.hpp"
 #include "store/system_disk.hpp"
@@ -49,16 +50,6 @@ void restore_file(const std::string& folder, const BackupFile& listed, Output& o
     const auto copy = output.copy(listed.name, file, listed.bytes + 1);
     if (copy.bytes != listed.bytes || copy.sha256 != listed.sha256)
         throw refuse(" does not match its checksum");
-}
-
-/// Lets a service use the files that root has restored into its directory.
-void give_files_to_owner(const std::string& home) {
-    struct stat owner{};
-    if (geteuid() != 0) return;
-    if (stat(home.c_str(), &owner) != 0) os::throw_errno(home);
-    for (const auto& entry : fs::recursive_directory_iterator{home})
-        if (lchown(entry.path().c_str(), owner.st_uid, owner.st_gid) != 0)
-            os::throw_errno(entry.path());
 }
 
 /// A node cannot start without the genesis file or the segments, so these two come last.
@@ -112,7 +103,7 @@ void RestoredHome::complete(const BackupManifest& manifest, bool has_node_wallet
     store::end_or_pause_files(output_.folder());  // a node without a wallet gets no mark
     output_.keep();
     move_restored_files(home_);
-    give_files_to_owner(home_);
+    store::give_files_to_owner(home_);
 }
 
 void check_files(const std::string& folder, const BackupManifest& manifest) {

@@ -46,6 +46,7 @@
 #include "setup/invitation.hpp"
 #include "store/config_location.hpp"
 #include "store/file_names.hpp"
+#include "store/ownership.hpp"
 #include "templates/catalog.hpp"
 #include "wallet/file.hpp"
 #include "wallet/key_file.hpp"
@@ -445,6 +446,7 @@ void prepare_service() {
     if (::geteuid() != 0 || hosting::read_systemd_version() == 0)
         throw UsageError{"--prepare-service needs root and a running systemd."};
     hosting::prepare_account();
+    store::give_files_to_owner(store::kServiceHome);
     hosting::refresh_saved_https();
 }
 
