@@ -140,7 +140,9 @@ void add_node_options(cli::Command& command, NodeOptions& options) {
     command.add_flag("--mine", node.mine, "mine, and vote if the wallet is a witness")
         .if_off("Transactions remain pending unless another node mines.")
         .if_on("The node needs its wallet, and mines only if the wallet may do so.");
-    command.add_flag("--alone", node.alone, "mine and show private values even if no peer is connected")
+    command
+        .add_flag("--alone", node.alone,
+                  "mine and show private values even if no peer is connected")
         .if_off("A miner without peers waits, unless no other wallet has the role miner.")
         .if_on("A node that is cut off mines blocks that the network may replace later.");
     command
@@ -207,7 +209,8 @@ void add_node_options(cli::Command& command, NodeOptions& options) {
                   "to everyone")
         .if_on("Anyone on the internet can find the node and read an open network.");
     command.add_flag("--upnp", node.upnp, "ask the router to forward the port for peers")
-        .if_off("Peers cannot connect directly to a node behind a router, unless you forward the port.")
+        .if_off(
+            "Peers cannot connect directly to a node behind a router, unless you forward the port.")
         .if_on("The port for peers may become reachable from the internet.");
     command
         .add_number("--connections-per-address NUMBER", node.connections_per_address, {1, 400},
@@ -254,7 +257,8 @@ void add_node_options(cli::Command& command, NodeOptions& options) {
     command
         .add_list("--api-origin URL", node.api_origins,
                   "accept logins only for this address, such as that of a reverse proxy; can be "
-                  "repeated; with https://, the node also accepts tunnels there (default: the addresses on which the API listens)")
+                  "repeated; with https://, the node also accepts tunnels there (default: the "
+                  "addresses on which the API listens)")
         .if_wrong("The node refuses logins.");
     command
         .add_list("--cors-origin URL", node.cors_origins,

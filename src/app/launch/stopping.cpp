@@ -18,6 +18,7 @@ extern "C" {  // glibc 2.36 does not declare these functions as C
 #include "node/node.hpp"
 #include "os/file.hpp"
 #include "store/data_dir.hpp"
+#include "store/ownership.hpp"
 #include "wire/magnet.hpp"
 
 namespace launch {
@@ -57,9 +58,6 @@ bool terminate(int process, const std::string& home) {
     return ::poll(&ended, 1, static_cast<int>(kStopTimeout.count())) > 0;
 }
 
-/// Time for the node to close its connections and files after a signal.
-constexpr timespec kShutdownTime{2, 0};
-
 }  // namespace
 
 bool stop_node(const std::string& home) {
@@ -80,8 +78,11 @@ void run_until_signal(node::Node& node, const wire::Magnet* link) {
         int number = 0;
         sigwait(&signals, &number);
         if (number == SIGUSR2) return;
+        const timespec patience{node.stop_time().count(), 0};
         node.stop();
-        if (sigtimedwait(&signals, nullptr, &kShutdownTime) != SIGUSR2) std::_Exit(0);
+        if (sigtimedwait(&signals, nullptr, &patience) == SIGUSR2) return;
+        store::give_files_to_owner(node.home());
+        std::_Exit(0);
     }};
     const auto end_waiter = [&] {
         pthread_kill(waiter.native_handle(), SIGUSR2);

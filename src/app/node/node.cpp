@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "backup/continuous.hpp"
 #include "base/torrent.hpp"
 #include "chain/genesis.hpp"
 #include "node/files/file_versions.hpp"
@@ -94,6 +95,11 @@ struct Node::Impl {
         }
     }
 
+    [[nodiscard]] bool has_backups() const {
+        const auto info = api.info();
+        return info != nullptr && info->backups != nullptr && info->backups->has_place;
+    }
+
     void prepare_admission(NewcomerContext& context) {
         const auto id = context.network_id;
         signers.reset_link();
@@ -132,8 +138,9 @@ struct Node::Impl {
             loop.run();
             if (queue.is_stopped()) {
                 manager.set_stopping();
-                log.write("stopped", "stopped");
                 api.remove_key_file();
+                if (has_backups()) api.send_last_changes();
+                log.write("stopped", "stopped");
             }
         } catch (const private_data::DamagedIndex& error) {
             return LoopDamage{error.what(), false};
@@ -232,5 +239,12 @@ Node::~Node() = default;
 void Node::run(const wire::Magnet* link) { impl_->run(link); }
 
 void Node::stop() { impl_->queue.stop(); }
+
+std::chrono::seconds Node::stop_time() const {
+    using namespace std::chrono_literals;
+    return impl_->has_backups() ? 5s + backup::ContinuousBackup::kLastSendTime : 2s;
+}
+
+const std::string& Node::home() const { return impl_->options.home; }
 
 }  // namespace node

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <chrono>
 #include <functional>
 #include <memory>
 #include <string>
@@ -29,6 +30,9 @@ class Node {
     /// Makes `run` return after the current event.  Other events in the queue are dropped.  Any
     /// thread may call this.
     void stop();
+    /// How long it may then need to close its connections and files.  Any thread may call it.
+    [[nodiscard]] std::chrono::seconds stop_time() const;
+    [[nodiscard]] const std::string& home() const;
 
   private:
     struct Impl;

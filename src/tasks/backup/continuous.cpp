@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backup/continuous.hpp"
 
+#include <condition_variable>
 #include <exception>
 #include <filesystem>
+#include <mutex>
+#include <thread>
 #include <utility>
 
 #include "backup/backup_key.hpp"
 #include "backup/records.hpp"
 #include "backup/repository.hpp"
+#include "base/no_space.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
+#include "os/whole_file.hpp"
 
 namespace backup {
 
@@ -34,6 +39,7 @@ std::string find_base_password(const std::string& home, const Base& base) {
 ContinuousBackup::ContinuousBackup(std::string home, NodeAccess node)
     : home_{std::move(home)}, node_{std::move(node)} {
     try {
+        std::filesystem::remove(home_ + '/' + kUnsentFile);  // The status takes over.
         follow_base();  // so that no copy stops counting during a start
     } catch (const std::exception&) {
         publish();  // The first round reports the problem.
@@ -48,6 +54,28 @@ ContinuousBackup::ContinuousBackup(std::string home, NodeAccess node)
                        node_.warn("The node cannot send its changes to the backups: " + problem);
                    },
                    kSendInterval, kSenderNiceness});
+}
+
+void ContinuousBackup::send_last_changes() {
+    sender_.stop();
+    std::stop_source deadline;
+    const std::jthread timer{[&deadline](const std::stop_token& stop) {
+        std::mutex mutex;
+        std::unique_lock lock{mutex};
+        std::condition_variable_any{}.wait_for(lock, stop, kLastSendTime, [] { return false; });
+        deadline.request_stop();
+    }};
+    try {
+        follow_base();
+        if (!writer_ || !writer_->has_changes()) return;
+        // An empty file needs no space.
+        base::write_if_space([this] { os::write_file(home_ + '/' + kUnsentFile, "", 0600); });
+        send(deadline.get_token());
+        std::filesystem::remove(home_ + '/' + kUnsentFile);
+    } catch (const std::exception& error) {
+        node_.warn(std::string{kUnsentWarning} + ' ' +
+                   (deadline.stop_requested() ? "The place was too slow." : error.what()));
+    }
 }
 
 void ContinuousBackup::watch() {

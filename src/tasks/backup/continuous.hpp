@@ -29,6 +29,11 @@ class ContinuousBackup {
     };
     ContinuousBackup(std::string home, NodeAccess node);
 
+    static constexpr std::chrono::seconds kLastSendTime{10};
+    /// Ends the regular sending, and sends what is left within that time.  If that fails, it warns
+    /// and leaves kUnsentFile.
+    void send_last_changes();
+
     /// Any thread may call it.
     [[nodiscard]] std::shared_ptr<const api::BackupInfo> info() const { return info_.get(); }
 

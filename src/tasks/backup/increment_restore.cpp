@@ -96,13 +96,27 @@ Source open_snapshot(const Repository& repository, const std::string& id) {
     return [restic](std::size_t count) { return restic->read(count); };
 }
 
+IncrementSource open_increments(const Repository& repository) {
+    return {
+        .open = [&repository](const Increment& one) { return open_snapshot(repository, one.id); },
+        .require_place = [&repository] { repository.require_answer(); }};
+}
+
+std::string describe_line(const Repository& repository, const LineEnd& line) try {
+    StreamOutput nowhere{[](std::string_view) {}};
+    const auto& id = line.path.empty() ? line.backup.id : line.path.back().id;
+    const auto manifest = unpack_stream(open_snapshot(repository, id), "It", nowhere);
+    return "up to block " + std::to_string(manifest.height.value) + ", sent on " +
+           base::readable_minute(line.time());
+} catch (const client::RefusedError&) {
+    return "damaged, sent on " + base::readable_minute(line.time());
+}
+
 /// Applies the increments of the chosen backup.  Returns a warning, or an empty text.
 std::string continue_backup(const Repository& repository, const Snapshots& backups,
                             const Snapshot& chosen, const std::string& day, OutputFolder& output,
                             BackupManifest& manifest) {
-    IncrementSource source{
-        .open = [&repository](const Increment& one) { return open_snapshot(repository, one.id); },
-        .require_place = [&repository] { repository.require_answer(); }};
+    auto source = open_increments(repository);
     Increment latest;
     const auto search_failure =
         try_reading(source, [&] { latest = repository.find_latest_increment(); });
@@ -190,6 +204,39 @@ UnpackedBackup unpack_backup(const Repository& repository, const Snapshots& back
                              output);
     }
     result.warning = continue_backup(repository, backups, chosen, day, output, result.manifest);
+    return result;
+}
+
+std::optional<LineEnd> choose_line(const Repository& repository, const Snapshots& backups,
+                                   const std::string& day, std::int64_t number) {
+    std::vector<LineEnd> lines;
+    // If that fails, so does the search for increments, and the restore warns of it.
+    try_reading(open_increments(repository), [&] {
+        lines = find_rival_lines(backups, std::bind_front(&Repository::list_series, &repository),
+                                 repository.find_latest_increment(), day);
+    });
+    if (number >= 1 && number <= std::ssize(lines))
+        return lines[static_cast<std::size_t>(number - 1)];
+    if (lines.empty() && number == 0) return std::nullopt;
+    if (lines.empty())
+        throw client::UsageError{"This place has only one line of backups. Leave out --line."};
+    std::string text = "Several copies of the node have sent backups to this place, so nothing was "
+                       "restored. The real node usually has the highest block. Choose one with "
+                       "`jotchain restore`:";
+    for (int at = 0; const auto& line : lines)
+        text += "\n  --line " + std::to_string(++at) + ": " + describe_line(repository, line);
+    throw client::UsageError{text};
+}
+
+UnpackedBackup unpack_line(const Repository& repository, const LineEnd& line,
+                           OutputFolder& output) {
+    UnpackedBackup result{unpack_stream(open_snapshot(repository, line.backup.id),
+                                        "the backup at " + repository.place().location, output),
+                          line.backup.is_damaged};
+    auto source = open_increments(repository);
+    source.series = line.path;
+    if (const auto lost_until = apply_increments(source, output, result.manifest))
+        result.warning = describe_lost_increments(*lost_until);
     return result;
 }
 

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "backup/increments.hpp"
+#include "backup/lines.hpp"
 #include "backup/output_folder.hpp"
 #include "backup/repository.hpp"
 
@@ -33,5 +34,12 @@ struct UnpackedBackup {
 /// empty.  If its writer was interrupted, takes the backup before it.  Throws RefusedError.
 UnpackedBackup unpack_backup(const Repository& repository, const Snapshots& backups,
                              const Snapshot& chosen, const std::string& day, OutputFolder& output);
+
+/// Returns the end of the line with this number, from 1.  Returns nullopt if the place has only one
+/// line and the number is 0.  Otherwise throws UsageError, which names the last block of each line.
+std::optional<LineEnd> choose_line(const Repository& repository, const Snapshots& backups,
+                                   const std::string& day, std::int64_t number);
+/// Writes exactly that backup and those increments to `output`.  Throws RefusedError.
+UnpackedBackup unpack_line(const Repository& repository, const LineEnd& line, OutputFolder& output);
 
 }  // namespace backup

@@ -180,11 +180,18 @@ void IncrementWriter::write(const Store& store) {
     const auto now = client::now();
     next.name = make_writer_name();
     next.order = std::max(now.seconds, path_.empty() ? 0 : path_.back().order + 1);
-    store({{}, base_.name, next.name, kept == 0 ? "" : path_[kept - 1].name, next.order, now},
+    store({{},
+           base_.name,
+           next.name,
+           kept == 0 ? "" : path_[kept - 1].name,
+           next.order,
+           now,
+           steps_.begin()},
           [&](const Sink& to) {
               StreamOutput output{to};
               write_changes(kept, next, output);
           });
+    steps_.finish();
     if (!next.files.empty()) {
         auto files = *files_;
         files.insert(next.files.begin(), next.files.end());

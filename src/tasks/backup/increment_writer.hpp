@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "backup/increments.hpp"
+#include "backup/own_files.hpp"
 #include "backup/sent_files.hpp"
 #include "chain/valid_block.hpp"
 
@@ -54,6 +55,7 @@ class IncrementWriter {
     std::vector<SentIncrement> path_;
     std::shared_ptr<const FileNames> files_;
     NewAttachments attachments_{home_};
+    OwnSteps steps_{home_, kIncrementStepsFile};
 };
 
 }  // namespace backup

@@ -32,7 +32,7 @@ std::string name_backup(const Snapshot& backup) {
 std::string write_tags(const Increment& increment) {
     return std::string{kIncrementTag} + ",base=" + increment.base + ",name=" + increment.name +
            ",after=" + increment.parent + ",order=" + std::to_string(increment.order) +
-           ",time=" + std::to_string(increment.time.seconds);
+           ",time=" + std::to_string(increment.time.seconds) + increment.step.write_tags();
 }
 
 Increments parse_increments(const Source& list, const IncrementFilter& filter) {
@@ -44,7 +44,8 @@ Increments parse_increments(const Source& list, const IncrementFilter& filter) {
                       .name = find_tag(tags, "name"),
                       .parent = find_tag(tags, "after"),
                       .order = find_number_tag(tags, "order"),
-                      .time = {find_number_tag(tags, "time")}};
+                      .time = {find_number_tag(tags, "time")},
+                      .step = Step::read_tags(tags)};
         if (std::ranges::count(tags, kIncrementTag) > 0 && base::hash_from_hex(one.id) &&
             (!filter || filter(one)))
             increments.push_back(std::move(one));

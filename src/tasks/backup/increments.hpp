@@ -31,6 +31,7 @@ struct Increment {
     std::string parent = {};  // empty for the base
     std::int64_t order = 0;   // its time, unless the clock has gone back
     base::Time time = {};
+    Step step = {};
 };
 /// The oldest comes first.
 using Increments = std::vector<Increment>;

@@ -19,6 +19,14 @@ inline constexpr const char* kCorruptFile = "backup.corrupt";
 inline constexpr const char* kCopiedFile = "backup.copied";
 /// The hashes of the last manifests that `jotchain backup` has written for this directory.
 inline constexpr const char* kMadeFile = "backup.made";
+/// See OwnSteps.
+inline constexpr const char* kBackupStepsFile = "backup.step";
+inline constexpr const char* kIncrementStepsFile = "backup.increment_step";
+/// It exists after the node has stopped without sending its last changes.
+inline constexpr const char* kUnsentFile = "backup.unsent";
+inline constexpr const char* kUnsentWarning =
+    "The last changes have not reached the backups. Before you give up this machine, run `jotchain "
+    "backups run`.";
 inline constexpr const char* kRunLockFile = "backup.lock";
 inline constexpr const char* kTurnLockFile = "backup.turn";
 inline constexpr const char* kCacheFolder = "backup.cache";

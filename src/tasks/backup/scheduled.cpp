@@ -13,6 +13,7 @@
 #include "backup/backup_key.hpp"
 #include "backup/full_place.hpp"
 #include "backup/increment_restore.hpp"
+#include "backup/lines.hpp"
 #include "backup/local_place.hpp"
 #include "backup/records.hpp"
 #include "backup/repair.hpp"
@@ -99,12 +100,28 @@ Snapshot describe_next(const Snapshots& snapshots, const Place& place, const Bac
             .days = *place.days};
 }
 
+/// A copy of this directory can have sent increments without a backup of its own.
+bool has_other_sender(const std::string& home, const Repository& repository) {
+    const auto base = read_base(home, repository.place());
+    if (!base) return false;
+    const auto series = repository.list_series(base->name);
+    // The node notes a step before it sends it, so this must follow the list.
+    const OwnSteps steps{home, kIncrementStepsFile};
+    return has_fork(series) || std::ranges::any_of(series, [&](const Increment& one) {
+               return steps.is_rival(one.step);
+           });
+}
+
 BackupResult store_snapshot(const std::string& home, const Repository& repository,
-                            const Snapshot& snapshot, const Contents& contents) {
+                            Snapshot snapshot, const Contents& contents) {
+    OwnSteps steps{home, kBackupStepsFile};
+    snapshot.step = steps.begin();
+    snapshot.last_increment = OwnSteps{home, kIncrementStepsFile}.last();
     const auto restic = repository.begin_backup(snapshot);
     StreamOutput output{std::bind_front(&ChildProcess::write, restic.get())};
     auto result = write_backup(home, output, contents);
     restic->finish();
+    steps.finish();
     if (!result.damaged_files.empty()) repository.mark_as_damaged(snapshot);
     return result;
 }
@@ -155,8 +172,11 @@ RunResult take_to_place(const std::string& home, const Contents& contents,
     const auto repository = open_for_backup(home, key, patience);
     const auto& place = repository.place();
     auto snapshots = repository.list();
-    const bool is_shared = has_other_writer(snapshots, place.writer);
-    const auto added = describe_next(snapshots, place, key);
+    const bool is_shared =
+        has_other_writer(snapshots, place.writer, OwnSteps{home, kBackupStepsFile}) ||
+        has_other_sender(home, repository);
+    auto added = describe_next(snapshots, place, key);
+    added.is_shared = is_shared;
     RunResult result{{}, place.location};
     const auto count_as_expired = [&](const Snapshots& expired) {
         result.expired += std::erase_if(snapshots, [&expired](const Snapshot& one) {

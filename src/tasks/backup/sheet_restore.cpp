@@ -44,22 +44,26 @@ Restored complete_restore(RestoredHome& restored, const std::string& name, std::
 }
 
 Restored restore_from_repository(const Repository& repository, const std::string& home,
-                                 std::string_view code, const std::string& day) {
+                                 std::string_view code, const RestorePoint& point) {
+    const auto& day = point.day;
     const auto snapshots = repository.list();
-    const auto chosen = choose_snapshot(snapshots, name_sheet(derive_password(code)), day);
+    const auto line = choose_line(repository, snapshots, day, point.line);
+    const auto chosen =
+        line ? line->backup : choose_snapshot(snapshots, name_sheet(derive_password(code)), day);
     auto place = repository.place();
     place.days = std::min(snapshots.back().days, kDaysMax);
     place.writer = make_writer_name();
     place.since = client::now();
     RestoredHome restored{home};
     const auto [manifest, is_damaged, warning] =
-        unpack_backup(repository, snapshots, chosen, day, restored.output());
+        line ? unpack_line(repository, *line, restored.output())
+             : unpack_backup(repository, snapshots, chosen, day, restored.output());
     return complete_restore(restored, "the backup at " + place.location, code,
                             {manifest, nullptr, place, is_damaged, warning}, day.empty());
 }
 
 Restored restore_from_place(Place place, const std::string& home, std::string_view code,
-                            const std::string& day) {
+                            const RestorePoint& point) {
     ask_for_login(place);
     store::create_data_dir(home);
     // ssh uses files of the data directory.  A local repository may belong to a lost account.
@@ -67,7 +71,7 @@ Restored restore_from_place(Place place, const std::string& home, std::string_vi
     const auto own = place.kind() == Place::Kind::local ? home : owner.emplace(home).home();
     Restored result;
     Repository{own, place, derive_password(code)}.read_with_cache([&](const Repository& reader) {
-        result = restore_from_repository(reader, own, code, day);
+        result = restore_from_repository(reader, own, code, point);
     });
     return result;
 }
@@ -83,9 +87,9 @@ bool needs_recovery_code(const std::string& source) {
 }
 
 Restored restore_with_code(const std::string& source, const std::string& home,
-                           std::string_view code, const std::string& day) {
+                           std::string_view code, const RestorePoint& point) {
     require_empty_home(home);
-    if (names_repository(source)) return restore_from_place(parse_place(source), home, code, day);
+    if (names_repository(source)) return restore_from_place(parse_place(source), home, code, point);
     if (!needs_recovery_code(source))
         throw client::UsageError{source +
                                  " is neither a place with backups nor a downloaded file."};

@@ -19,14 +19,20 @@ struct Restored {
     std::string warning = {};  // about increments that could not be applied
 };
 
+/// Which state of a place the user wants.
+struct RestorePoint {
+    std::string day = {};   // see `choose_snapshot`
+    std::int64_t line = 0;  // see `choose_line`
+};
+
 /// Returns true for a place and for a file, and false for a directory of `jotchain backup`.  Throws
 /// RefusedError for a file that is not a downloaded backup.
 bool needs_recovery_code(const std::string& source);
 
 /// Makes the data directory `home`.  Asks for the login of a place, and writes nothing there.  The
-/// node goes on with the same sheet and place.  `choose_snapshot` explains `day`.  Throws
+/// node goes on with the same sheet and place.  Throws
 /// RefusedError and UsageError, and has then restored nothing.
 Restored restore_with_code(const std::string& source, const std::string& home,
-                           std::string_view code, const std::string& day = {});
+                           std::string_view code, const RestorePoint& point = {});
 
 }  // namespace backup

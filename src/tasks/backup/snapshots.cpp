@@ -68,7 +68,10 @@ void visit_restic_list(const Source& list, const std::function<void(const base::
 std::string write_tags(const Snapshot& snapshot) {
     return std::string{kSnapshotTag} + ",number=" + std::to_string(snapshot.number) +
            ",time=" + std::to_string(snapshot.time.seconds) + ",sheet=" + snapshot.sheet +
-           ",writer=" + snapshot.writer + ",days=" + std::to_string(snapshot.days);
+           ",writer=" + snapshot.writer + ",days=" + std::to_string(snapshot.days) +
+           snapshot.step.write_tags() +
+           (snapshot.last_increment.empty() ? "" : ",increment=" + snapshot.last_increment) +
+           (snapshot.is_shared ? ",shared" : "");
 }
 
 Snapshots parse_snapshots(const Source& list) {
@@ -81,7 +84,10 @@ Snapshots parse_snapshots(const Source& list) {
                                 find_tag(tags, "sheet"),
                                 find_tag(tags, "writer"),
                                 find_number_tag(tags, "days"),
-                                std::ranges::count(tags, kDamagedTag) > 0};
+                                std::ranges::count(tags, kDamagedTag) > 0,
+                                Step::read_tags(tags),
+                                find_tag(tags, "increment"),
+                                std::ranges::count(tags, "shared") > 0};
         if (std::ranges::count(tags, kSnapshotTag) > 0 && base::hash_from_hex(snapshot.id) &&
             snapshot.number >= 0 && snapshot.time.seconds >= 0 && snapshot.days >= 0)
             snapshots.push_back(snapshot);
@@ -100,8 +106,16 @@ Snapshots find_expired(const Snapshots& all, base::Time now, std::int64_t days) 
     return expired;
 }
 
-bool has_other_writer(const Snapshots& all, const std::string& writer) {
-    return std::ranges::count(all, writer, &Snapshot::writer) > 0 && all.back().writer != writer;
+bool has_other_writer(const Snapshots& all, const std::string& writer, const OwnSteps& steps) {
+    if (std::ranges::count(all, writer, &Snapshot::writer) == 0) return false;
+    const auto& newest = all.back();
+    if (newest.writer != writer) return true;
+    if (newest.step.name.empty() || steps.is_latest(newest.step)) return false;
+    // After a repair, or on an older disk at the same place, an earlier one of its own is the
+    // newest.
+    return std::ranges::any_of(all, [&](const Snapshot& one) {
+        return one.writer == writer && (steps.is_latest(one.step) || steps.is_rival(one.step));
+    });
 }
 
 Snapshot choose_snapshot(Snapshots all, const std::string& sheet, const std::string& day) {

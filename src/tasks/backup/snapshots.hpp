@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "backup/output.hpp"
+#include "backup/steps.hpp"
 #include "base/id.hpp"
 #include "base/json.hpp"
 
@@ -25,6 +26,9 @@ struct Snapshot {
     std::string writer = {};  // see Place
     std::int64_t days = 0;    // so that a restored node keeps its backups as long
     bool is_damaged = false;
+    Step step = {};
+    std::string last_increment = {};  // the step of the last one that its directory had sent
+    bool is_shared = false;           // its directory has seen that another one sends too
 };
 /// The oldest comes first.
 using Snapshots = std::vector<Snapshot>;
@@ -46,8 +50,9 @@ Snapshots parse_snapshots(const Source& list);
 /// Returns those that are older than `days`, except for the three newest undamaged ones.  So a
 /// clock that jumps, or a long outage, does not leave a single backup.
 Snapshots find_expired(const Snapshots& all, base::Time now, std::int64_t days);
-/// Returns true if another node has added a backup since the last one of this writer.
-bool has_other_writer(const Snapshots& all, const std::string& writer);
+/// Returns true if another node, or a copy of this one, has added a backup since the last one of
+/// this writer.
+bool has_other_writer(const Snapshots& all, const std::string& writer, const OwnSteps& steps);
 /// Returns the newest backup, which must belong to this sheet.  With a `day` such as 2031-05-04, it
 /// returns the newest up to its end, and prefers one of this sheet.  Throws RefusedError.
 Snapshot choose_snapshot(Snapshots all, const std::string& sheet, const std::string& day);

@@ -47,10 +47,11 @@ TEST(Snapshots, keep_three_good_ones_whatever_the_clock_says) {
 }
 
 TEST(Snapshots, tell_a_running_copy_from_the_lost_node) {
-    EXPECT_FALSE(has_other_writer(make_days(""), "A"));
-    EXPECT_FALSE(has_other_writer(make_days("..."), "B"));
-    EXPECT_FALSE(has_other_writer(make_days("..B"), "B"));
-    EXPECT_TRUE(has_other_writer(make_days("..B"), "A"));
+    const OwnSteps steps{"/nonexistent", "none"};
+    EXPECT_FALSE(has_other_writer(make_days(""), "A", steps));
+    EXPECT_FALSE(has_other_writer(make_days("..."), "B", steps));
+    EXPECT_FALSE(has_other_writer(make_days("..B"), "B", steps));
+    EXPECT_TRUE(has_other_writer(make_days("..B"), "A", steps));
 }
 
 TEST(Snapshots, never_restore_an_older_one_silently) {

@@ -1,7 +1,6 @@
 """One server sends its changes to the place of its backups, and is then healthy."""
 import json
 import os
-import signal
 import subprocess
 
 from harness import ENV, FOLDER, JOTCHAIN, TESTS, read_files, wait_for
@@ -48,7 +47,7 @@ wait_for_copies(first, "saved")
 assert "organisation invite" not in node.cli("status") and node.status()["survival"]["backed_up"]
 daily_packs = read_files(server.place / "data")
 
-# restic waits for a pipe as for a share that hangs.  That delays neither a write nor the end of the node.
+# restic waits for a pipe as for a share that hangs.  That delays no write, and the node still ends.
 key_file, = (server.place / "keys").iterdir()
 key = key_file.read_bytes()
 key_file.unlink()
@@ -57,8 +56,9 @@ assert "warning" not in submit_text("protected")
 second = write_note("second")
 wait_for("restic", server.is_sending, 60)
 wait_for_copies(write_note("third"), "only_here")
-node.kill(signal.SIGTERM)
-assert node.process.returncode == 0
+assert "have not reached the backups" in subprocess.run([JOTCHAIN, "stop", "--home", node.home], env=ENV, check=True,
+                                                        capture_output=True, text=True).stderr
+assert node.process.wait() == 0
 
 key_file.unlink()
 server.start()

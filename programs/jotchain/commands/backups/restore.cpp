@@ -34,7 +34,7 @@ struct RestoreOptions {
     bool is_old_node_gone = false;
     std::string code_file;
     std::string passphrase_file;
-    std::string day;
+    backup::RestorePoint point;
 };
 
 void ask_whether_old_node_is_gone() {
@@ -61,10 +61,12 @@ void check_restore_options(const RestoreOptions& options, bool needs_code) {
     if (!file.empty() && (fs::exists(fs::symlink_status(file)) ||
                           !fs::is_directory(fs::absolute(file).parent_path())))
         throw UsageError{"--save-passphrase needs a new file in an existing directory."};
-    auto pattern = options.day;
+    auto pattern = options.point.day;
     std::ranges::replace_if(pattern, [](char one) { return one >= '0' && one <= '9'; }, '0');
     if (!pattern.empty() && (pattern != "0000-00-00" || !backup::names_repository(options.folder)))
         throw UsageError{"--day needs a place, and a date such as 2031-05-04."};
+    if (options.point.line > 0 && !backup::names_repository(options.folder))
+        throw UsageError{"--line needs a place."};
 }
 
 backup::BackupManifest restore_folder(const RestoreOptions& options) {
@@ -81,7 +83,7 @@ backup::BackupManifest restore_with_sheet(const RestoreOptions& options) {
     if (!options.is_old_node_gone) ask_whether_old_node_is_gone();
     const jose::Secret code{read_recovery_code(options.code_file)};
     const auto restored =
-        backup::restore_with_code(options.folder, options.common.home, code.bytes, options.day);
+        backup::restore_with_code(options.folder, options.common.home, code.bytes, options.point);
     print_error("The backup is from " + base::readable_minute(restored.manifest.created) + '.');
     if (!restored.warning.empty()) print_error("warning: " + restored.warning);
     if (restored.was_damaged)
@@ -169,8 +171,11 @@ void add_restore(cli::CommandLine& line) {
     command.add_text("--save-passphrase FILE", options.passphrase_file,
                      "write the passphrase of the wallet, which the code yields, to this new file");
     command.add_text(
-        "--day DATE", options.day,
+        "--day DATE", options.point.day,
         "take the last backup of a place up to the end of this day in UTC (default: the newest)");
+    command.add_number("--line NUMBER", options.point.line, {0, 1'000},
+                       "if copies of the node have sent to the place, take this one from the list "
+                       "that the command shows");
     command.add_flag("--old-node-is-gone", options.is_old_node_gone,
                      "do not ask: the node of the backup is stopped and can never start again");
     add_common_options(command, options.common);

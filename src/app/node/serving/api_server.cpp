@@ -91,6 +91,11 @@ void ApiServer::log_addresses(const char* event, const InviteLinks& links) const
                                    {"swarm", swarm_port}}));
 }
 
+void ApiServer::send_last_changes() {
+    http_.reset();
+    if (services_) services_->send_last_changes();
+}
+
 void ApiServer::close() {
     http_.reset();
     services_.reset();

@@ -42,6 +42,8 @@ class ApiServer {
     void add_join_request(std::string token, const std::string& address) {
         http_->dispatcher().add_join_request(std::move(token), address);
     }
+    /// Ends the API, and then sends what the backups lack.
+    void send_last_changes();
     /// Waits for all threads that read views, and releases the last view.
     void close();
     void remove_key_file() const { key_.remove_file(); }

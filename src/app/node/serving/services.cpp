@@ -55,6 +55,7 @@ Services::Services(const Options& options, Network& network, std::optional<base:
                          [hooks](auto& info) { info.webhooks = hooks->info(); }});
 
     const auto backups = start_backups(options.home, view, files, log);
+    backups_ = backups.get();
     services_.push_back(
         {[](const auto&) {}, [backups](auto& info) { info.backups = backups->info(); }});
 
@@ -93,6 +94,8 @@ Services::Services(const Options& options, Network& network, std::optional<base:
                              [last](auto& info) { info.replication = *last; }});
     }
 }
+
+void Services::send_last_changes() { backups_->send_last_changes(); }
 
 void Services::follow(const std::shared_ptr<const engine::View>& view) {
     for (const auto& service : services_) service.follow(view);

@@ -23,6 +23,10 @@ namespace read_model {
 class ReadModel;
 }
 
+namespace backup {
+class ContinuousBackup;
+}
+
 namespace node {
 
 class Network;
@@ -41,6 +45,9 @@ class Services {
     /// Adds what the status shows about each service.
     void describe(api::NodeInfo& info) const;
 
+    /// Call it when the node stops.  It can take some seconds.
+    void send_last_changes();
+
     [[nodiscard]] attachments::FileKeeper* files() const { return files_; }
     [[nodiscard]] inbox::Inbox* entries() const { return entries_; }
     /// Returns null if the node has no read model.
@@ -58,6 +65,7 @@ class Services {
     std::vector<Service> services_;
     attachments::FileKeeper* files_ = nullptr;
     read_model::ReadModel* lists_ = nullptr;
+    backup::ContinuousBackup* backups_ = nullptr;
     inbox::Inbox* entries_ = nullptr;
     mail::MailService* mail_ = nullptr;
 };

@@ -54,7 +54,8 @@ constexpr std::array kBackupProblems{
         "node is only the trial of a restore, run `jotchain backups set --off` instead."},
     BackupProblemRow{BackupProblem::shared, "shared",
                      "A copy of this node writes backups to the same place, so none has expired. "
-                     "Stop that copy permanently, and run `jotchain backups run`."},
+                     "It may also send mail and webhooks. Stop that copy permanently, and run "
+                     "`jotchain backups run`."},
 };
 
 const BackupProblemRow& find_row(BackupProblem problem) {
