@@ -85,12 +85,12 @@ TEMPLATE_FOLDERS = ("src/tasks/certificates/", "src/testing/sim/", "programs/sim
                     "src/language/registers/differences/document_difference.")
 # Names in templates that also have a general meaning.
 GENERAL_NAMES = set(
-    "account after amount average began block by candidates certificate changed_by changes checked choice closed "
-    "closes count credential day description due email ended file foreign from height held id issue joined key kid "
-    "kind last left left_out location manufacturer mark member members metadata missing name new_id next no number "
-    "office option owner parts picture pins place position proposal proposals proven published quorum reason record "
-    "remarks replaces result results root run serial sha256 since size start state steps subject time to unit url "
-    "usual vote voters votes waiting wallet whole withdraw wording year yes".split())
+    "account after amount average began block by candidates certificate certificates changed_by changes checked choice "
+    "closed closes count credential day description due email ended file foreign from height held id issue joined key "
+    "kid kind last left left_out location manufacturer mark member members metadata missing name new_id next no "
+    "number office option owner parts picture pins place position proposal proposals proven published quorum reason "
+    "record remarks replaces result results root run serial sha256 since size start state steps subject time to unit "
+    "url usual vote voters votes waiting wallet whole withdraw wording year yes".split())
 MODULE = re.compile(r"^jot_module\(([^)]*)\)", re.M)
 KEYWORDS = {"PURE", "HOT", "TESTING", "USES", "LINKS", "TESTS_USE", "TESTS_LINK"}
 

@@ -4,7 +4,7 @@ jot_module(private_data PURE HOT USES base jose contract ledger chain wire disk 
 jot_module(engine PURE HOT USES base jose contract ledger chain wire private_data TESTS_USE testnet disk chain_store)
 jot_module(api PURE
     USES base sheets vouchers contract registers ledger chain wire private_data engine lang templates jose
-        statements
+        statements text
     TESTS_USE testnet)
 
 file(GLOB openapi CONFIGURE_DEPENDS api/openapi/*.json)

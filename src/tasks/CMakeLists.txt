@@ -7,7 +7,7 @@ jot_module(backup
     TESTS_USE testnet)
 jot_module(tables
     USES base jose text csv sheets contract registers ledger engine api read_model log http client templates lang os
-        archive statements zones
+        archive zones
     TESTS_USE test_node)
 jot_module(plain_api
     USES base jose text csv contract ledger lang registers api store wallet http os client tables

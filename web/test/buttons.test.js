@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import {test} from "node:test";
 import {findChanged} from "../src/buttons/progress";
-import {continueSeries} from "../src/buttons/series";
 import {NO_STEPS, listAssignments, parseSteps, withFormulas} from "../src/buttons/steps";
 
 const INVOICE = {table: "fees", reference: "licence", set: [{column: "amount", formula: "40"}]};
@@ -43,14 +42,6 @@ test("a button has up to 64 formulas, 8 linked records and 10,000 bytes", () => 
   assert.equal(parse({...RENEW, set: makeSet(64)}), "tooLong");
   assert.equal(parse({...RENEW, add: makeAdd(9)}), "tooLong");
   assert.equal(parse({...RENEW, set: [{column: "a", formula: "ä".repeat(5000)}]}), "tooLong");
-});
-
-test("typed keys continue after the highest one", () => {
-  assert.deepEqual(continueSeries(["F059", "F060", "Gift"], 2), ["F061", "F062"]);
-  assert.deepEqual(continueSeries(["INV-1160", "INV-999"], 1), ["INV-1161"]);
-  assert.deepEqual(continueSeries(["2026/900", "2027/099"], 1), ["2027/100"]);
-  assert.deepEqual(continueSeries(["9007199254740993"], 1), ["9007199254740994"]);
-  assert.deepEqual(continueSeries([], 2), ["1", "2"]);
 });
 
 const update = (key, transaction, more) => ({

@@ -293,6 +293,8 @@ export interface components {
             /** @description As for a running number. It is empty for integers. */
             pattern: string;
             next: string;
+            /** @description The fixed part of the pattern looks like a date, as in INV26-0020. */
+            looks_dated?: boolean;
             /** @description How many cells do not have the pattern. */
             others: number;
         };
@@ -320,12 +322,25 @@ export interface components {
             /** @description Those that exist. There are none if a formula is refused. */
             records: components["schemas"]["DesignRecordValues"][];
         };
-        /** @description It has either `refusal` or the other three. */
+        /** @description It has either `refusal`, or `source`, `text` and `private`. */
         DesignCheckedFormula: {
             source?: string;
             text?: string;
             private?: boolean;
+            exposures?: components["schemas"]["DesignExposure"][];
             refusal?: components["schemas"]["ImportRemark"];
+        };
+        /** @description A private input of a formula, and those who could read the result although they may not read that input. */
+        DesignExposure: {
+            collection: string;
+            column: string;
+            roles: string[];
+            /** @description They show the result to anybody once they are published. */
+            views: string[];
+            /** @description The tables whose certificates show it. */
+            certificates: string[];
+            /** @description The input is only for its owner, but other organisations read the result. */
+            organisations: boolean;
         };
         DesignRecordValues: {
             key: string;
@@ -925,6 +940,34 @@ export interface components {
             /** @description All blocks up to this height are valid. */
             validated: number;
         };
+        IdentifierDoubt: {
+            text: string;
+            /**
+             * @description A jump would move the running numbers by more than 100. A look-alike differs from a stored value of a unique column, but a reader can take it for that.
+             * @enum {string}
+             */
+            kind: "jump" | "look_alike";
+            /** @description The number that would be next, or the stored value. */
+            other: string;
+            /** @description Of the record that has the stored value. */
+            key?: string;
+        };
+        IdentifierRequest: {
+            /** @description The only key column, or a unique one. */
+            column: string;
+            /** @description The values that the caller wants to save. */
+            texts?: string[];
+            /** @description How many of the next numbers the caller wants. The default is 0. */
+            count?: number;
+        };
+        /** @description In an `owned` table, it is about the organisation of the caller. */
+        Identifiers: {
+            /** @description They follow the highest running number, or continue the keys that people have typed. Other columns have none. Nothing is reserved. */
+            next: string[];
+            /** @description The typed keys have no common pattern, or its fixed part looks like a date. A person should see `next` first. */
+            needs_agreement: boolean;
+            doubts: components["schemas"]["IdentifierDoubt"][];
+        };
         ImportChange: {
             /** @description Empty for the whole record. */
             member: string;
@@ -994,6 +1037,7 @@ export interface components {
             round?: string[];
             empty_misfits?: string[];
             joins?: string[];
+            find_by?: string[];
             edits?: components["schemas"]["ImportEdit"][];
             left_out?: number[];
             time_zone?: string;
@@ -2428,6 +2472,8 @@ export interface components {
             shared: boolean;
             /** @description It is being retired, and takes no writes. */
             closed: boolean;
+            /** @description Its records are confidential ballots, so only nodes should have its reading role. */
+            secret_choices?: boolean;
             /** @enum {string} */
             privacy: "none" | "readers" | "owner";
             /** @description That of a stored record. */
@@ -3381,6 +3427,7 @@ export type DesignValuesRequest = components['schemas']['DesignValuesRequest'];
 export type DesignGivenFormula = components['schemas']['DesignGivenFormula'];
 export type DesignValues = components['schemas']['DesignValues'];
 export type DesignCheckedFormula = components['schemas']['DesignCheckedFormula'];
+export type DesignExposure = components['schemas']['DesignExposure'];
 export type DesignRecordValues = components['schemas']['DesignRecordValues'];
 export type DesignValue = components['schemas']['DesignValue'];
 export type DesignChoices = components['schemas']['DesignChoices'];
@@ -3437,6 +3484,9 @@ export type Height = components['schemas']['Height'];
 export type History = components['schemas']['History'];
 export type HistoryPath = components['schemas']['HistoryPath'];
 export type HistoryStatus = components['schemas']['HistoryStatus'];
+export type IdentifierDoubt = components['schemas']['IdentifierDoubt'];
+export type IdentifierRequest = components['schemas']['IdentifierRequest'];
+export type Identifiers = components['schemas']['Identifiers'];
 export type ImportChange = components['schemas']['ImportChange'];
 export type ImportChoice = components['schemas']['ImportChoice'];
 export type ImportColumn = components['schemas']['ImportColumn'];

@@ -8,8 +8,8 @@
 #include <thread>
 
 #include "api/status/advice.hpp"
+#include "api/status/advice/protocol_advice.hpp"
 #include "api/status/backup_status.hpp"
-#include "api/status/protocol_advice.hpp"
 #include "backup/records.hpp"
 #include "base/no_space.hpp"
 #include "chain/genesis.hpp"

@@ -28,6 +28,7 @@
 #include "api/records/change_log.hpp"
 #include "api/records/documents.hpp"
 #include "api/records/entry_search.hpp"
+#include "api/records/identifiers.hpp"
 #include "api/records/keys.hpp"
 #include "api/records/lists.hpp"
 #include "api/records/old_blocks.hpp"
@@ -617,6 +618,10 @@ constexpr std::array kEndpoints{
     Endpoint{"POST", "/v1/keys", find_keys, anyone,
              "Finds the keys of records that are the given texts, or look like them.",
              "application/json"},
+    Endpoint{
+        "POST", "/v1/identifiers/{collection}", check_identifiers, anyone,
+        "Returns the next numbers of a key or a unique column, and finds likely typing errors.",
+        "application/json"},
     Endpoint{"GET", "/v1/transactions", list_transactions, anyone,
              "Lists the transactions in blocks, newest first."},
     Endpoint{"GET", "/v1/history/{collection}/{key}", list_versions, anyone,

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "registers/access/readers.hpp"
 #include "registers/parser/parser.hpp"
 
 namespace registers {
@@ -252,6 +253,7 @@ class RegisterWriter {
                                   {"singular", table.singular},
                                   {"singular_label", write(table.singular_labels)},
                                   {"title", table.title}});
+        if (has_ballots(table)) json.set("secret_choices", true);
         if (!table.menu_group.empty()) json.set("menu_group", table.menu_group);
         if (table.number_pattern) json.set("number_pattern", *table.number_pattern);
         if (table.history) json.set("history_years", table.history->years.value_or(0));

@@ -2,7 +2,7 @@
 #include "statements/number_gaps.hpp"
 
 #include "contract/contract.hpp"
-#include "statements/running_number.hpp"
+#include "registers/numbers/running_number.hpp"
 
 namespace statements {
 
@@ -15,7 +15,7 @@ void NumberGaps::add_key(std::string_view key) {
         key.remove_prefix(range.size() + 1);
     }
     for (const auto& pattern : scope_.versions.patterns()) {
-        const auto found = read_running_number(pattern, key);
+        const auto found = registers::read_running_number(pattern, key);
         if (!found) continue;
         if (!range.empty() && !found->year.empty()) range += ' ';
         numbers_[range + found->year].insert(found->number);

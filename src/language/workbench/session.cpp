@@ -8,8 +8,8 @@
 #include "contract/disclosure.hpp"
 #include "contract/formats.hpp"
 #include "lang/types.hpp"
+#include "registers/access/reader_sources.hpp"
 #include "registers/catalog.hpp"
-#include "registers/reader_sources.hpp"
 
 namespace workbench {
 

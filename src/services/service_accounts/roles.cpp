@@ -6,6 +6,7 @@
 
 #include "base/loose_json.hpp"
 #include "ledger/organisations/staff_actions.hpp"
+#include "registers/access/readers.hpp"
 #include "registers/catalog.hpp"
 
 namespace service_accounts {
@@ -44,6 +45,8 @@ std::vector<std::string> list_givable_roles(const ledger::Organisation& organisa
 std::vector<std::string> list_default_roles(const ledger::Organisation& organisation,
                                             const ledger::State& state) {
     auto roles = list_reading_roles(organisation, state);
+    for (const auto& [name, table] : registers::list_tables(state))
+        if (registers::has_ballots(*table)) roles.erase("reads_" + name);
     for (const auto verb : {registers::Verb::create, registers::Verb::update})
         for (const auto& name : list_generated_actions(state, verb)) {
             const auto version =

@@ -2,6 +2,7 @@
 #include "service_accounts/service.hpp"
 
 #include <exception>
+#include <ranges>
 #include <string>
 #include <system_error>
 #include <utility>
@@ -154,6 +155,12 @@ bool Service::has_unconfirmed_keys() const {
         for (const auto& key : account.keys)
             if (!store_.is_confirmed(key) && !key.has_expired(node_.now())) return true;
     return false;
+}
+
+std::vector<base::WalletId> Service::list_wallets() const {
+    const auto accounts = store_.accounts();
+    const auto wallets = std::views::keys(*accounts);
+    return {wallets.begin(), wallets.end()};
 }
 
 void Service::warn(std::string_view problem) const {

@@ -43,6 +43,7 @@ class Service {
     void answer(api::AccountRequest what, const api::Request& request,
                 const http::Respond& respond);
     [[nodiscard]] bool has_unconfirmed_keys() const;
+    [[nodiscard]] std::vector<base::WalletId> list_wallets() const;
     void stop() { jobs_.stop(); }
 
   private:

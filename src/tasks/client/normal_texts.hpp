@@ -9,8 +9,8 @@
 #include <string_view>
 
 #include "client/argument_fields.hpp"
+#include "client/identifiers/similar_keys.hpp"
 #include "client/node.hpp"
-#include "client/similar_keys.hpp"
 
 namespace client {
 

@@ -19,7 +19,7 @@
 #include "client/wallets/members.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/protocol.hpp"
-#include "registers/role_guards.hpp"
+#include "registers/access/role_guards.hpp"
 
 namespace client {
 

@@ -82,6 +82,7 @@ ImportColumns::ImportColumns(ArgumentFields fields, const sheets::Rows& rows,
     paths_.resize(header_.size());
     for (const auto& map : choices.maps) apply_choice("map", map);
     for (const auto& join : choices.joins) apply_choice("join", join);
+    for (const auto& value : choices.find_by) choose_meaning(value);
     const bool is_name_chosen = std::ranges::count(paths_, names_.name_path()) > 0;
     match_names();
     if (!names_.name_path().empty() && !is_name_chosen) propose_join(names_.name_path());
@@ -110,6 +111,22 @@ std::set<std::string> ImportColumns::find_fields(const std::string& option,
         found.insert(meant[0]);
     }
     return found;
+}
+
+void ImportColumns::choose_meaning(const std::string& value) {
+    const auto equals = value.find('=');
+    if (equals == std::string::npos || equals + 1 == value.size())
+        refuse_column_choice(
+            "find-by", value,
+            "--find-by needs FIELD=COLUMN, for example --find-by invoice=invoice_no.");
+    const auto path = *find_fields("find-by", {value.substr(0, equals)}).begin();
+    if (registers::read_column_type(fields_.find(path)->schema).target.empty())
+        refuse_column_choice("find-by", value, "--find-by: " + path + " is no reference.");
+    meanings_[path] = value.substr(equals + 1);
+}
+
+std::string ImportColumns::find_chosen_meaning(const std::string& path) const {
+    return meanings_.contains(path) ? meanings_.at(path) : "";
 }
 
 bool ImportColumns::is_export() const {

@@ -34,6 +34,9 @@ class ImportColumns {
     [[nodiscard]] std::set<std::string> find_fields(const std::string& option,
                                                     const std::vector<std::string>& values) const;
 
+    /// Returns the COLUMN that `ImportChoices::find_by` has for this field, or an empty text.
+    [[nodiscard]] std::string find_chosen_meaning(const std::string& path) const;
+
     /// Returns true if the file comes from an export of a declared collection.
     [[nodiscard]] bool is_export() const;
     /// Returns true if no required field lacks a column, and each heading names a column of the
@@ -55,6 +58,7 @@ class ImportColumns {
   private:
     [[nodiscard]] std::optional<std::size_t> find_column(const std::string& name) const;
     void apply_choice(const std::string& option, const std::string& value);
+    void choose_meaning(const std::string& value);
     void assign(const std::vector<std::size_t>& columns, const std::string& path, bool is_join);
     [[nodiscard]] ColumnNames::Meaning find_meaning(std::size_t column) const;
     void match_names();
@@ -78,6 +82,7 @@ class ImportColumns {
     std::vector<std::string> paths_;
     std::set<std::size_t> chosen_;  // the columns that the user has assigned
     std::map<std::string, std::vector<std::size_t>> joins_;  // by path
+    std::map<std::string, std::string> meanings_;            // by path
     std::vector<Question> questions_;
 };
 

@@ -25,6 +25,7 @@
 #include "tables/registers/row_order.hpp"
 #include "tables/registers/running_numbers.hpp"
 #include "tables/registers/taken_numbers.hpp"
+#include "tables/registers/unique_references.hpp"
 #include "tables/registers/unique_values.hpp"
 #include "tables/row_checker.hpp"
 #include "tables/row_safeguards.hpp"
@@ -98,6 +99,14 @@ bool has_reason_column(const ImportColumns& columns) {
 
 }  // namespace
 
+ArgumentFields request_change_fields(const Node& node, const std::string& name) {
+    const auto update = request_import_fields(node, name).find_update();
+    if (update.empty())
+        throw UsageError{"--changes needs a collection with a generated `update`, but " + name +
+                         " has none."};
+    return request_import_fields(node, update);
+}
+
 ArgumentFields request_import_fields(const Node& node, const std::string& name) {
     if (!contract::is_name(name) || node.find("/v1/state/functions/" + name))
         return require_only_key(ArgumentFields::request(node, name));
@@ -165,12 +174,21 @@ void Import::preview(const std::string& wallet, const RowProgress& progress) {
     check_rows(wallet, nullptr, progress);
 }
 
+const std::vector<Question>& Import::read_references(const std::string& wallet) {
+    if (!reference_questions_)
+        reference_questions_ =
+            resolve_unique_references(node_, columns_, select_rows(is_valid_row), wallet);
+    return *reference_questions_;
+}
+
 void Import::check_rows(const std::string& wallet, jose::Signer* signer,
                         const RowProgress& progress) {
     const auto function = node_.get("/v1/functions/" + settings_.action);
     const RunningNumbers numbers{columns_.fields()};
     DryRunner runner{node_, wallet, signer, sealer_};
-    resolve_named_references(node_, runner, columns_, select_rows(is_valid_row), wallet);
+    if (const auto& questions = read_references(wallet); !questions.empty())
+        throw ImportError{questions.front().remark};
+    resolve_named_references(node_, runner, columns_, select_rows(is_valid_row));
     identify_by_unique_values(node_, columns_, select_rows(is_valid_row), wallet);
     identify_rows(wallet, numbers);
 
@@ -219,6 +237,7 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
     refuse_outdated_rows(runner, signer == nullptr);
     if (!settings_.allows_revert) refuse_taken_numbers(node_, columns_, valid);
     for (const auto& name : collections) warn_of_similar_keys(node_, name, valid);
+    warn_of_doubtful_identifiers(node_, columns_, valid);
 }
 
 void Import::identify_rows(const std::string& wallet, const RunningNumbers& numbers) {

@@ -43,6 +43,8 @@ struct ImportSettings {
 /// Returns the fields that the rows have for an action.  The name of a declared collection means
 /// its `create`.  Throws RefusedError.
 client::ArgumentFields request_import_fields(const client::Node& node, const std::string& name);
+/// Returns those of the generated `update` of the same collection.  Throws UsageError too.
+client::ArgumentFields request_change_fields(const client::Node& node, const std::string& name);
 
 /// All functions can throw RefusedError and ConnectionError.
 class Import {
@@ -51,6 +53,8 @@ class Import {
     Import(client::Node node, ImportSettings settings, const ImportFile& file,
            ImportJournal journal);
 
+    /// Returns the open questions about references.  The check throws ImportError if there is one.
+    const std::vector<Question>& read_references(const std::string& wallet);
     /// Gives each row its status, and changes nothing in the ledger.
     void check(jose::Signer& signer, const RowProgress& progress);
     /// Is like `check`, for a node that checks the rows of its caller.  It does not wait for
@@ -94,6 +98,7 @@ class Import {
     RowSealer sealer_;
     ImportJournal journal_;
     std::vector<ImportRow> rows_;
+    std::optional<std::vector<Question>> reference_questions_;
     bool is_final_ = false;
     std::int64_t seq_ = 0;  // the wallet's next number when the check began
 };

@@ -33,6 +33,8 @@ struct ImportChoices {
     std::vector<std::string> rounded = {};  // fields whose numbers may have too many decimals
     /// Fields in which an error value, or a word in place of a number or a date, counts as empty.
     std::vector<std::string> emptied = {};
+    /// FIELD=COLUMN: the cells of a reference are values of this unique column, or with `key` keys.
+    std::vector<std::string> find_by = {};
 };
 
 }  // namespace tables

@@ -45,10 +45,11 @@ PreviewOptions read_preview_options(const Json& json) {
     choices.lacks_header = flag("no_header");
     if (json.find("maps")) choices.maps = client::texts_of(json, "maps");
     if (json.find("joins")) choices.joins = client::texts_of(json, "joins");
+    if (json.find("find_by")) choices.find_by = client::texts_of(json, "find_by");
     if (json.find("round")) choices.rounded = client::texts_of(json, "round");
     if (json.find("empty_misfits")) choices.emptied = client::texts_of(json, "empty_misfits");
     if (std::max({choices.maps.size(), choices.joins.size(), choices.rounded.size(),
-                  choices.emptied.size()}) > sheets::kColumnsMax)
+                  choices.emptied.size(), choices.find_by.size()}) > sheets::kColumnsMax)
         throw client::RefusedError{"There are more choices than columns."};
     if (json.find("edits"))
         for (const Json& edit : client::list_of(json, "edits")) {
@@ -107,13 +108,13 @@ Json::Array describe_value_changes(const std::vector<ValueChange>& changes) {
 
 std::optional<PreviewOptions> parse_preview_options(std::string_view text) {
     const auto json = base::parse_json(text);
-    if (!json || !base::has_members(*json, {}, {"add_unnumbered", "allow_revert", "check",
-                                                "date_order",     "decimal_mark", "edits",
-                                                "empty_misfits",  "encoding",     "header_row",
-                                                "joins",          "known_new",    "left_out",
-                                                "maps",           "no_header",    "omit_rows",
-                                                "own_time_zone",  "range",        "restore_erased",
-                                                "round",          "sheet",        "time_zone"}))
+    if (!json || !base::has_members(
+                     *json, {}, {"add_unnumbered", "allow_revert", "check",          "date_order",
+                                 "decimal_mark",   "edits",        "empty_misfits",  "encoding",
+                                 "find_by",        "header_row",   "joins",          "known_new",
+                                 "left_out",       "maps",         "no_header",      "omit_rows",
+                                 "own_time_zone",  "range",        "restore_erased", "round",
+                                 "sheet",          "time_zone"}))
         return std::nullopt;
     try {
         return read_preview_options(*json);
@@ -141,9 +142,10 @@ Json describe_question(const Question& question) {
     return json;
 }
 
-Json describe_layout(const ImportFile& file) {
+Json describe_layout(const ImportFile& file, const std::vector<Question>& further) {
     Json::Array questions;
     for (const auto& question : file.questions()) questions.push_back(describe_question(question));
+    for (const auto& question : further) questions.push_back(describe_question(question));
     Json::Array notes;
     for (const auto& note : file.notes())
         notes.push_back(

@@ -22,7 +22,7 @@ std::optional<PreviewOptions> parse_preview_options(std::string_view text);
 
 base::Json describe_remark(const Remark& remark);
 base::Json describe_question(const Question& question);
-base::Json describe_layout(const ImportFile& file);
+base::Json describe_layout(const ImportFile& file, const std::vector<Question>& further = {});
 base::Json describe_public_texts(const Import& job);
 /// `given` is the JSON of the row's action before the check.
 base::Json describe_checked_row(const ImportRow& row, std::vector<std::string> cells,

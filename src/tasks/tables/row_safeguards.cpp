@@ -12,7 +12,8 @@
 #include "base/loose_json.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
-#include "client/similar_keys.hpp"
+#include "client/identifiers/identifier_doubts.hpp"
+#include "client/identifiers/similar_keys.hpp"
 #include "registers/cell.hpp"
 #include "tables/fields/field_reader.hpp"
 #include "text/normal_form.hpp"
@@ -246,6 +247,25 @@ void refuse_mistyped_value(const client::ArgumentFields& fields, ImportRow& row)
     if (!row.is_unsaved() || found == row.warnings.end()) return;
     row.refuse(std::move(*found));
     row.warnings.erase(found);
+}
+
+void warn_of_doubtful_identifiers(const Node& node, const ImportColumns& columns, RowList rows) {
+    std::erase_if(rows, [](const auto* row) { return !row->is_unsaved(); });
+    std::vector<const Json*> actions;
+    for (const auto* row : rows) actions.push_back(&row->action);
+    for (const auto& doubt : find_identifier_doubts(node, columns.fields(), actions)) {
+        auto& row = *rows[doubt.action];
+        const auto cells = columns.columns_of(doubt.field->path);
+        if (cells.empty() ||
+            (row.status == RowStatus::corrected &&
+             std::ranges::count(row.changes, doubt.field->short_path(), &ValueChange::member) == 0))
+            continue;
+        row.warnings.push_back(
+            {doubt.is_jump ? "number_jump" : "similar_value", doubt.describe(),
+             Json::object(
+                 {{"field", doubt.field->path}, {"given", doubt.text}, {"instead", doubt.other}}),
+             cells.front()});
+    }
 }
 
 void warn_of_similar_keys(const Node& node, const std::string& collection, const RowList& rows) {

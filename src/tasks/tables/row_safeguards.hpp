@@ -3,6 +3,7 @@
 #pragma once
 #include "client/argument_fields.hpp"
 #include "client/node.hpp"
+#include "tables/columns.hpp"
 #include "tables/dry_runner.hpp"
 #include "tables/import_row.hpp"
 
@@ -30,5 +31,9 @@ void refuse_mistyped_value(const client::ArgumentFields& fields, ImportRow& row)
 /// of an earlier row.
 void warn_of_similar_keys(const client::Node& node, const std::string& collection,
                           const RowList& rows);
+
+/// Warns of a number that would move its series far, and of a look-alike in a unique column.
+void warn_of_doubtful_identifiers(const client::Node& node, const ImportColumns& columns,
+                                  RowList rows);
 
 }  // namespace tables

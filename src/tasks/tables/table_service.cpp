@@ -42,6 +42,9 @@ void stream_checked_rows(const TableCall& call, ImportSettings settings, const I
     std::vector<std::string> given;
     given.reserve(job.rows().size());
     for (const auto& row : job.rows()) given.push_back(base::write_json(row.action));
+    const auto& questions = job.read_references(call.wallet);
+    stream_json(call, "file", describe_layout(file, questions));
+    if (!questions.empty()) return;
     auto reported = call.node.clock().steady_now();
     job.preview(call.wallet, [&](std::size_t done, std::size_t) {
         if (call.node.clock().steady_now() - reported < kPreviewProgressPause) return;
@@ -74,9 +77,10 @@ api::Response preview_import(TableCall& call) {
                               call.node.clock()};
         options->settings.action = file.columns().fields().action();
         std::string{}.swap(call.body);
-        stream_json(call, "file", describe_layout(file));
         if (options->checks && !file.has_open_questions())
             stream_checked_rows(call, std::move(options->settings), file);
+        else
+            stream_json(call, "file", describe_layout(file));
         return api::json_response(Json::object({{"done", true}}));
     } catch (const ImportError& error) {
         return api::json_response(Json::object({{"refusal", describe_remark(error.remark())}}));

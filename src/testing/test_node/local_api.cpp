@@ -116,6 +116,11 @@ api::Response LocalApi::answer(const api::Request& request) {
         tried_actions_ +=
             std::ssize(base::loose::items_or_none(base::loose::member_or_null(body, "actions")));
     }
+    if (request.path == "/v1/status") {  // A real node does this with each tick.
+        auto info = std::make_shared<api::NodeInfo>(*info_.get());
+        dispatcher_->describe(*info);
+        info_.set(std::move(info));
+    }
     for (int attempt = 1;; ++attempt) {
         auto response = answer_once(request);
         if (response.status != 503 || !response.body.contains("read model") ||

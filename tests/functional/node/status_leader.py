@@ -1,5 +1,5 @@
 """`jotchain status` and the metrics name a leader that adds no block, until another miner takes over.  The miner that
-then rests is healthy.  src/core/api/status/leader_advice_test.cpp has the other cases."""
+then rests is healthy.  src/core/api/status/advice/leader_advice_test.cpp has the other cases."""
 import re
 
 from harness import Node, course, create_network, wait_for, wait_for_peers, wait_until_idle

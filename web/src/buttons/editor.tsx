@@ -17,12 +17,13 @@ import {Loaded} from "../widgets/loaded";
 import {Additions} from "./additions";
 import {Assignments} from "./assignments";
 import {listChangeable, listLacking} from "./columns";
+import {Exposures, describeExposures} from "./exposures";
 import {readFormulas} from "./formulas";
 import {type Assignment, NO_STEPS, type Steps, parseSteps, withFormulas} from "./steps";
 import {BUTTONS, type SavedButton, readSteps} from "./store";
 
 /** Its formulas are as the user types them. */
-type Draft = {steps: Steps; faults: Map<Assignment, string>};
+type Draft = {steps: Steps; faults: Map<Assignment, string>; exposures: string[]};
 
 const assignFaults = ({set, add}: Steps, read: {fault: string}[]): Map<Assignment, string> =>
   new Map([...set, ...add.flatMap((one) => one.set)].map((one, at) => [one, read[at].fault]));
@@ -33,7 +34,11 @@ async function openDraft(table: string, stored: Steps, signal: AbortSignal): Pro
     stored,
     read.map(({text}) => text),
   );
-  return {steps, faults: assignFaults(steps, read)};
+  return {
+    steps,
+    faults: assignFaults(steps, read),
+    exposures: describeExposures(table, steps, read),
+  };
 }
 
 /** Returns the stored form, or throws why the steps cannot be saved. */
@@ -66,6 +71,7 @@ function Form({table, all, base, first}: Props & {base?: SavedButton; first: Dra
   const [name, setName] = useState(base?.name ?? "");
   const [steps, setSteps] = useState(first.steps);
   const [faults, setFaults] = useState(first.faults);
+  const [exposures, setExposures] = useState(first.exposures);
   const lastField = useRef<HTMLTextAreaElement | undefined>(undefined);
   const change = (part: Partial<Steps>): void => setSteps((last) => ({...last, ...part}));
   async function finish(): Promise<{steps: string}> {
@@ -73,6 +79,9 @@ function Form({table, all, base, first}: Props & {base?: SavedButton; first: Dra
     const read = await readFormulas(table, steps, "text", new AbortController().signal);
     setFaults(assignFaults(steps, read));
     if (read.some(({fault}) => fault)) throw new Error(words.correctFormulas);
+    const found = describeExposures(table, steps, read);
+    setExposures(found);
+    if (found.some((one) => !exposures.includes(one))) throw new Error(words.confirmReaders);
     const sources = read.map(({source}) => source);
     return {steps: writeSteps(withFormulas(steps, sources))};
   }
@@ -113,6 +122,7 @@ function Form({table, all, base, first}: Props & {base?: SavedButton; first: Dra
             onChange={(wording) => change({wording})}
           />
         )}
+        <Exposures sentences={exposures} />
         <Saving template={BUTTONS} {...{table, name, finish, isChanged, base, all}} />
       </div>
       <aside class="designer">

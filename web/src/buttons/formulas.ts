@@ -12,7 +12,7 @@ import {type Steps, listAssignments} from "./steps";
 
 /** `text` is a formula as the user types it, and `source` as a button stores it. */
 type Form = "text" | "source";
-type ReadFormula = Record<Form | "fault", string>;
+type ReadFormula = Record<Form | "fault", string> & Pick<DesignCheckedFormula, "exposures">;
 
 const KEYS_MAX = 100;
 
@@ -52,6 +52,7 @@ export async function readFormulas(
     text: one.text ?? given[at].formula,
     source: one.source ?? given[at].formula,
     fault: describeFault(one),
+    exposures: one.exposures,
   }));
 }
 
@@ -64,9 +65,10 @@ export async function computeValues(
   steps: Steps,
   keys: string[],
   signal: AbortSignal,
-): Promise<Map<string, DesignRecordValues>> {
+): Promise<{values: Map<string, DesignRecordValues>; formulas: DesignCheckedFormula[]}> {
   const given = listAssignments(table, steps);
   const records: DesignRecordValues[] = [];
+  let formulas: DesignCheckedFormula[] = [];
   for (let at = 0; given.length > 0 && at < keys.length; at += KEYS_MAX) {
     // oxlint-disable-next-line no-await-in-loop -- the node takes one request of a wallet at a time
     const answer = await request(table, steps, "source", keys.slice(at, at + KEYS_MAX), signal);
@@ -77,6 +79,7 @@ export async function computeValues(
       throw new Error(t.buttons.mustBeEdited(place, describeFault(answer.formulas[index])));
     }
     records.push(...answer.records);
+    formulas = answer.formulas;
   }
-  return new Map(records.map((one) => [one.key, one]));
+  return {values: new Map(records.map((one) => [one.key, one])), formulas};
 }

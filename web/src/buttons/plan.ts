@@ -16,16 +16,16 @@ import {listFirstStates} from "../registers/rights";
 import {showKey} from "../registers/titles";
 import {ACTIONS_MAX} from "../state/batch";
 import {memberOf, textOf} from "../state/descriptions";
-import {findKeys} from "../state/keys";
+import {checkIdentifiers} from "../state/identifiers";
 import {listChangeLog} from "../state/records";
-import {client, walletId} from "../state/session";
+import {walletId} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_columns";
 import {findTypedKey, isEntered} from "./columns";
+import {describeExposures} from "./exposures";
 import {computeValues, labelColumn} from "./formulas";
 import {readRun} from "./journal";
 import {findChanged} from "./progress";
-import {continueSeries} from "./series";
 import {type Assignment, listAssignments} from "./steps";
 import type {UsableButton} from "./store";
 
@@ -34,13 +34,17 @@ type Cells = Map<string, unknown>;
 /** `added` has the new record of each addition, without what the page sets. */
 export type Planned = TitledRecord & {edits: Cells; added: Cells[]};
 export type LeftOut = {key: string; title: string; why: string};
-/** An interrupted run has already changed the records of `done`. */
-export type Plan = {planned: Planned[]; done: string[]; leftOut: LeftOut[]};
+export type Plan = {
+  planned: Planned[];
+  /** An interrupted run has already changed these records. */
+  done: string[];
+  leftOut: LeftOut[];
+  /** The first new key of each table whose series the user must confirm. */
+  guessedKeys: string[];
+  exposures: string[];
+};
 /** `calls` has the versions of the functions that the user sees, as `findCalls` returns them. */
 export type Job = UsableButton & {keys: string[]; calls: LedgerFunction[]};
-
-/** The node is asked whether this many of the next keys are those of deleted records. */
-const DELETED_KEYS_MAX = 1000;
 
 /** The update is there also without an edit, so that the contract refuses a repetition. */
 export function makeActions({steps, calls}: Job, planned: Planned): Action[] {
@@ -78,39 +82,37 @@ function fillCells(
   return {...record, edits: take(steps.set), added: steps.add.map(({set}) => take(set))};
 }
 
-/** A new record must not get the key of a deleted one, whose history it would continue. */
-async function readTakenKeys(table: string, signal: AbortSignal): Promise<string[]> {
-  const present = await client.keys(table, {signal});
-  const former = (await findKeys(continueSeries(present, DELETED_KEYS_MAX), signal)).filter(
-    ({collection}) => collection === table,
-  );
-  return [...present, ...former.map(({key}) => key)];
-}
+type Keys = {give: (all: Planned[]) => void; guessed: string[]};
 
-/** Returns a function that gives the new records their keys, where people would type them. */
-async function prepareKeys({steps}: Job, signal: AbortSignal): Promise<(all: Planned[]) => void> {
+/** `give` gives the new records their keys, where people would type them. */
+async function prepareKeys({steps, keys}: Job, signal: AbortSignal): Promise<Keys> {
   const typed = steps.add.flatMap((addition, at) => {
     const column = findTypedKey(addition);
     return column ? {at, table: addition.table, column} : [];
   });
   const tables = await Promise.all(
-    [...Map.groupBy(typed, ({table}) => table)].map(async ([table, additions]) => ({
-      additions,
-      taken: await readTakenKeys(table, signal),
-    })),
+    [...Map.groupBy(typed, ({table}) => table)].map(async ([table, additions]) => {
+      const request = {column: additions[0].column.name, count: keys.length * additions.length};
+      return {additions, series: await checkIdentifiers(table, request, signal)};
+    }),
   );
-  return (all) => {
-    for (const {additions, taken} of tables) {
-      const keys = continueSeries(taken, all.length * additions.length);
+  function give(all: Planned[]): void {
+    for (const {additions, series} of tables) {
+      const next = [...series.next];
       for (const {added} of all)
         for (const {at, column} of additions)
-          added[at].set(column.name, column.kind === "int" ? Number(keys.shift()) : keys.shift());
+          added[at].set(column.name, column.kind === "int" ? Number(next.shift()) : next.shift());
     }
+  }
+  return {
+    give,
+    guessed: tables.flatMap(({series}) => (series.needs_agreement ? series.next[0] : [])),
   };
 }
 
 class Planner {
   #leftOut = new Map<string, LeftOut>();
+  #exposures: string[] = [];
 
   constructor(
     private job: Job,
@@ -123,14 +125,21 @@ class Planner {
     await poll(signal, readSeqUnlessPending); // They can be those of an interrupted run.
     const records = await readTitledRecords(job.table, {key: job.keys, signal});
     const {open, done} = await this.#sortByJournal(records);
-    const [computed, giveKeys] = await Promise.all([this.#compute(open), prepareKeys(job, signal)]);
-    giveKeys(computed);
+    const [computed, newKeys] = await Promise.all([this.#compute(open), prepareKeys(job, signal)]);
+    newKeys.give(computed);
     const planned = await this.#check(computed);
-    giveKeys(planned); // A refused record leaves no gap.
+    newKeys.give(planned); // A refused record leaves no gap.
     const existing = new Set(records.map(({key}) => key));
     for (const key of job.keys.filter((one) => !existing.has(one)))
       this.#leaveOut({key, title: showKey(job.table, key)}, t.forms.deletedMeanwhile);
-    return {planned, done, leftOut: job.keys.flatMap((key) => this.#leftOut.get(key) ?? [])};
+    const leftOut = job.keys.flatMap((key) => this.#leftOut.get(key) ?? []);
+    return {
+      planned,
+      done,
+      leftOut,
+      guessedKeys: planned.length > 0 ? newKeys.guessed : [],
+      exposures: this.#exposures,
+    };
   }
 
   /** A record that has changed in another way is left out, because a colleague may have renewed it. */
@@ -159,9 +168,10 @@ class Planner {
   async #compute(records: TitledRecord[]): Promise<Planned[]> {
     const {table, steps} = this.job;
     const keys = records.map(({key}) => key);
-    const computed = await computeValues(table, steps, keys, this.signal);
+    const {values, formulas} = await computeValues(table, steps, keys, this.signal);
+    this.#exposures = describeExposures(table, steps, formulas);
     return records.flatMap((record) => {
-      const results = computed.get(record.key);
+      const results = values.get(record.key);
       const isCurrent =
         results?.revision === revisionOf(record.stored) ||
         listAssignments(table, steps).length === 0;

@@ -4,6 +4,7 @@
 import type {VNode} from "preact";
 import {useEffect, useRef, useState} from "preact/hooks";
 import {BulkProgress, Monitor, WaitNote} from "../bulk/progress";
+import {Tick} from "../designer/controls";
 import {ReaderFields, findObstacle} from "../forms/readers";
 import {Reason, ReasonField} from "../forms/reason";
 import {warnOfFormerReaders} from "../forms/revisions";
@@ -52,12 +53,12 @@ function usePlan(job: Job, reason: Reason, attempt: number): Query<FullPlan> {
   return query.isLoading ? {isLoading: true} : query;
 }
 
-function listWarnings({table}: Job, {planned, obstacles}: FullPlan): string[] {
+function listWarnings({table}: Job, {planned, obstacles, exposures}: FullPlan): string[] {
   const isSigned = planned.some(({stored}) => listGivenSignOffs(table, stored).length > 0);
   const readers = planned.map(({stored, edits}) => warnOfFormerReaders(table, stored, edits));
-  return [...new Set([...obstacles, isSigned ? t.signs.someAreSigned : "", ...readers])].filter(
-    Boolean,
-  );
+  return [
+    ...new Set([...exposures, ...obstacles, isSigned ? t.signs.someAreSigned : "", ...readers]),
+  ].filter(Boolean);
 }
 
 function Preview({job, plan, reason}: {job: Job; plan: FullPlan; reason: Reason}): VNode {
@@ -135,6 +136,8 @@ function RunSheet({job, isWider, onDone}: Props): VNode {
   const [failures, setFailures] = useState<string[]>([]);
   const [phase, setPhase] = useState<"saving" | "issuing">();
   const query = usePlan(job, reason, failures.length);
+  const [agreed, setAgreed] = useState("");
+  const guessed = query.data?.guessedKeys.join(", ") ?? "";
 
   /** Throws unless all changes are saved. */
   async function run(plan: FullPlan): Promise<Result> {
@@ -182,7 +185,7 @@ function RunSheet({job, isWider, onDone}: Props): VNode {
       action={
         ends ? words.end : planned.length === 0 && done.length > 0 ? words.continue : job.name
       }
-      isBlocked={isEmpty && !ends}
+      isBlocked={(isEmpty && !ends) || (!!guessed && agreed !== guessed)}
       onSubmit={ends ? () => forgetRecords(job.id, job.keys) : submit}
     >
       <div class="button-run">
@@ -198,6 +201,14 @@ function RunSheet({job, isWider, onDone}: Props): VNode {
           </Note>
         )}
         {!phase && <Loaded query={query}>{(plan) => <Preview {...{job, plan, reason}} />}</Loaded>}
+        {!phase && guessed && (
+          <Tick
+            label={words.agreeToKeys(guessed)}
+            advice={words.guessedKeys}
+            value={agreed === guessed}
+            onChange={(to) => setAgreed(to ? guessed : "")}
+          />
+        )}
       </div>
     </Sheet>
   );

@@ -39,7 +39,7 @@ const texts: ButtonTexts = {
     newRecord: (singular) => `Neu: ${singular}`,
     removeRecord: "Diesen Eintrag nicht hinzufügen",
     typedKey: (label) =>
-      `${label} zählt nach dem höchsten Wert der Tabelle weiter, wenn Sie keine Formel angeben.`,
+      `${label} setzt die Reihe der meisten Einträge fort, wenn Sie keine Formel angeben.`,
     certificate: "Zertifikat neu ausstellen",
     letter: "Brief öffnen",
     noLetter: "Keinen",
@@ -76,6 +76,19 @@ const texts: ButtonTexts = {
     leftOut: (count) => `Ausgelassen: ${records(count)}`,
     alreadyDone: (count) =>
       `Der unterbrochene Durchlauf hat ${records(count)} schon geändert und tut das nicht noch einmal.`,
+    agreeToKeys: (keys) => `Mit ${keys} fortsetzen`,
+    guessedKeys:
+      "Die IDs scheinen ein Datum zu enthalten oder haben kein gemeinsames Muster. Ist diese falsch, legen Sie den ersten Eintrag selbst an.",
+    exposes: (from, to, readers) =>
+      `„${from}“ geht in „${to}“ ein, was auch andere lesen: ${readers}.`,
+    readers: {
+      view: (name) => `alle, sobald die Ansicht „${name}“ veröffentlicht ist`,
+      organisations: "andere Organisationen",
+      certificate: (table) => `wer ein Zertifikat aus „${table}“ erhält`,
+      role: (role) => `die Rolle ${role}`,
+    },
+    confirmReaders:
+      "Ein privater Wert würde für weitere Personen lesbar. Wenn Sie das wollen, speichern Sie noch einmal.",
     overtaken: "Er wurde seit Beginn dieses Durchlaufs anders geändert. Sehen Sie ihn erst an.",
     changedWhileRead: "Jemand hat ihn soeben geändert. Versuchen Sie es noch einmal.",
     thenCertificates:

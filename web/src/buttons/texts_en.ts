@@ -36,7 +36,7 @@ const texts = {
     newRecord: (singular: string): string => `New: ${singular}`,
     removeRecord: "Do not add this record",
     typedKey: (label: string): string =>
-      `${label} continues after the highest one in the table, unless you give it a formula.`,
+      `${label} continues the series that most records have, unless you give it a formula.`,
     certificate: "Issue the certificate again",
     letter: "Open a letter",
     noLetter: "None",
@@ -71,6 +71,18 @@ const texts = {
     leftOut: (count: number): string => `Left out: ${records(count)}`,
     alreadyDone: (count: number): string =>
       `The unfinished run has already changed ${records(count)}, and does not do so again.`,
+    agreeToKeys: (keys: string): string => `Continue with ${keys}`,
+    guessedKeys:
+      "The IDs seem to contain a date, or have no common pattern. If this one is wrong, add the first record yourself.",
+    exposes: (from: string, to: string, readers: string): string =>
+      `“${from}” goes into “${to}”, which has further readers: ${readers}.`,
+    readers: {
+      view: (name: string): string => `anybody, once the view “${name}” is published`,
+      organisations: "other organisations",
+      certificate: (table: string): string => `those who get a certificate of ${table}`,
+      role: (role: string): string => `the role ${role}`,
+    },
+    confirmReaders: "A private value would get further readers. If you want that, save again.",
     overtaken: "It was changed in another way since this run began. Look at it first.",
     changedWhileRead: "Somebody has changed it just now. Try again.",
     thenCertificates:

@@ -6,6 +6,7 @@ import type {RegisterTable} from "jotchain/api";
 import type {Action} from "jotchain/types";
 import type {ComponentChildren as Children, JSX} from "preact";
 import {nameMember, showOrganisation, sortedMembers} from "../members/common";
+import {opensBallots} from "../members/roles";
 import {listDeclaredCertificates} from "../state/certificates";
 import {hasPrivate, listTableNames} from "../state/descriptions";
 import {isManager, me, members, organisations, status} from "../state/network";
@@ -131,7 +132,8 @@ export function followRegister(contract: string, roles: Roles): Ticks {
   const reading = listParts(contract)
     .flatMap(listTableNames)
     .filter(hasPrivate)
-    .map((name) => `reads_${name}`);
+    .map((name) => `reads_${name}`)
+    .filter((role) => !opensBallots(role));
   const needed = reading.length > 0 ? reading : roles.write;
   const ticks: Ticks = {};
   for (const party of listOtherParties())

@@ -154,7 +154,7 @@ export class Conversion {
       ...this.spellings.value,
       header_row: 1,
       maps: paths.map((path, index) => `#${index + 1}=${path}`),
-    });
+    }).withKeysIn(paths);
   }
 
   /** Returns the keys of the records that are saved. */

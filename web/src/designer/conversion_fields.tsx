@@ -32,7 +32,11 @@ export function NumberFields({
       <p class="under">{words.patternAdvice}</p>
       <div role="status" class="after">
         {series && series.pattern === edit.pattern && (
-          <Note kind="good" title={<bdi>{words.next(series.next)}</bdi>}>
+          <Note
+            kind={series.looks_dated ? "warn" : "good"}
+            title={<bdi>{words.next(series.next)}</bdi>}
+          >
+            {series.looks_dated && `${words.looksDated} `}
             {series.others > 0 && !!series.pattern && words.others(formatNumber(series.others))}
           </Note>
         )}

@@ -123,6 +123,9 @@ function Plan({contract, conversion, survey, onSent, first}: Props & {first: Edi
   const canSaveAll = !refusals.isLoading && refusals.data?.length === 0 && survey.locked === 0;
   const roles = {write: [], read: listNewReadingRoles(answer.data)};
   const consequences = listConsequences(collection, column, edit, survey, successor);
+  const series = check.last?.series;
+  if (edit.type === "number" && series?.looks_dated && series.pattern === edit.pattern)
+    consequences.unshift(t.designer.conversion.effects.keepsDate(series.next));
   const publishes = column.isPrivate && !!edit.public;
   const toConfirm = [publishes, ...consequences].join();
   const isConfirmed = confirmed === toConfirm;
@@ -156,9 +159,7 @@ function Plan({contract, conversion, survey, onSent, first}: Props & {first: Edi
             onChange={(decimals) => change({decimals})}
           />
         )}
-        {edit.type === "number" && (
-          <NumberFields edit={edit} change={change} series={check.last?.series} />
-        )}
+        {edit.type === "number" && <NumberFields edit={edit} change={change} series={series} />}
         {edit.choices && (
           <ChoicesField value={edit.choices} onChange={(choices) => change({choices})} />
         )}

@@ -87,7 +87,9 @@ export function useNextVersion(
   const [used] = useState(listUsedRoles);
   const named = edits.flatMap((edit) => ("roles" in edit ? edit.roles! : []));
   const isUpgrade = edits.some(({verb}) => verb === "upgrade_template");
-  const node = (isUpgrade ? listGuardedTables(compiled) : []).map(({name}) => `reads_${name}`);
+  const node = listGuardedTables(compiled)
+    .filter(({ballots}) => isUpgrade || ballots)
+    .map(({name}) => `reads_${name}`);
   const roles = {
     node,
     hold: named.filter((role) => !used.includes(role)),

@@ -28,7 +28,7 @@ import {ReaderFields, findObstacle, listNamedReaders} from "./readers";
 import {REASON, Reason, ReasonField} from "./reason";
 import {describeRefusal, locateRefusal} from "./refusals";
 import {MemberError, warnOfFormerReaders} from "./revisions";
-import {compareWithStoredKeys, warnOfLookAlikes} from "./typed_keys";
+import {compareWithStoredKeys, warnOfDoubts, warnOfLookAlikes} from "./typed_keys";
 import {resolveNames} from "./typed_names";
 
 /** Only the receipt has a running number.  The record must be the last new one of its change. */
@@ -111,8 +111,8 @@ export class Call {
     try {
       const {verb, name} = this.draft.scope;
       const used = verb ? [name] : this.called.collections;
-      return this.#validate() &&
-        !warnOfLookAlikes(this.draft, matches, used) && await send(this.action);
+      return this.#validate() && !warnOfLookAlikes(this.draft, matches, used) &&
+        !await warnOfDoubts(this.draft) && await send(this.action);
     } catch (error) {
       const [field, sentence] = this.#locate(error) ?? [];
       if (!field || !document.getElementById(field.id))

@@ -108,11 +108,15 @@ export class Draft {
       describeCollection(this.scope.name).key.includes(this.place);
   }
 
-  /** The contract gives a running number, and lets nobody change a member that was replaced. */
+  /**
+   * The contract gives a running number unless the form begins with one, and lets nobody change a
+   * member that was replaced.
+   */
   get isAsked(): boolean {
     if (!this.scope.verb) return true;
     const {name} = this.scope;
-    const isGiven = this.scope.verb === "create" && isGivenNumber(name, this.place);
+    const isGiven = this.scope.verb === "create" && isGivenNumber(name, this.place) &&
+      this.initial === undefined;
     return !isGiven && !isReplaced(name, this.place) && !this.isFixed;
   }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Compares what the user has typed into a form with the stored keys, as `jotchain submit` does.
+import {findColumn} from "../registers/columns";
 import {unlessOffline} from "../state/changes";
+import {checkIdentifiers} from "../state/identifiers";
 import {type KeyMatch, findKeys, findLookAlike} from "../state/keys";
 import {t} from "../texts";
 import "../texts/en_forms";
@@ -34,6 +36,33 @@ export async function compareWithStoredKeys(draft: Draft): Promise<KeyMatch[]> {
     )?.key;
   }
   return matches;
+}
+
+/** Returns a warning about a running number or a unique value that the user has changed. */
+async function findDoubt(field: Draft): Promise<string | undefined> {
+  const {scope, place, value, initial} = field;
+  const column = scope.verb ? findColumn(scope.name, place) : undefined;
+  const isIdentifier = column?.unique || column?.origin === "numbered";
+  if (!isIdentifier || field.collection || value === undefined) return undefined;
+  const text = String(value);
+  if ((scope.verb !== "create" && value === initial) || field.warnedOf === text) return undefined;
+  // Only a warning can be missing.
+  const answer = await unlessOffline(() =>
+    checkIdentifiers(scope.name, {column: place, texts: [text]}),
+  ).catch(() => undefined);
+  const doubt = answer?.doubts.find(({other}) => other !== initial);
+  if (!doubt) return undefined;
+  field.warnedOf = text;
+  return (doubt.kind === "jump" ? t.forms.jumps : t.forms.looksLikeValue)(doubt.other);
+}
+
+/** Warns once of each such value that may be mistyped.  Returns true if it has done so. */
+export async function warnOfDoubts(draft: Draft): Promise<boolean> {
+  const fields = draft.find(["record"])?.parts.value ?? [draft];
+  const warnings = await Promise.all(fields.map(findDoubt));
+  const warned = fields.filter((field, at) => warnings[at] && (field.error.value = warnings[at]));
+  warned.at(0)?.focus();
+  return warned.length > 0;
 }
 
 /** Warns once of each ID that looks like an existing one.  Returns true if it has done so. */

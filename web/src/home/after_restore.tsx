@@ -1,15 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 // What to check after a restore that may have lost changes.
+import type {RegisterColumn} from "jotchain/api";
 import type {ComponentChildren as Children, VNode} from "preact";
+import {findCreate} from "../forms/revisions";
 import {IncidentButton} from "../network/incidents";
+import {labelIn, scopeOfCollection} from "../registers/scope";
 import {formatInstant, writeInstant} from "../registers/types/instant";
 import {
   type Description,
   isNumbered,
   listDescriptions,
+  memberOf,
   nameSkipAction,
 } from "../state/descriptions";
+import {checkIdentifiers} from "../state/identifiers";
 import {findFunction, hasRole, mayCall, status} from "../state/network";
+import {useQuery} from "../state/query";
 import {linkTo} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_incidents";
@@ -49,6 +55,39 @@ function NumberStep({collection: {name, contract}}: {collection: Description}): 
   );
 }
 
+type OfficeNumber = {collection: string; column: RegisterColumn};
+
+/** No action skips these numbers, but the contract continues after any that a record brings. */
+function OfficeNumberStep({collection, column}: OfficeNumber): VNode {
+  const next = useQuery([collection], (signal) =>
+    checkIdentifiers(collection, {column: column.name, count: 1}, signal),
+  ).data?.next[0];
+  const label = labelIn(scopeOfCollection(collection), [column.name]);
+  const title = t.incidents.numbers(`${labelOf(collection)}: ${label}`);
+  const create = findCreate(collection);
+  if (!create) return <Step title={title} text={t.incidents.needsWriter} />;
+  const record = {
+    [column.name]: memberOf(column.schema, "type") === "integer" ? Number(next) : next,
+  };
+  return (
+    <Step title={title} text={next ? t.incidents.continueAdvice(next) : ""}>
+      <Button
+        disabled={!next}
+        onClick={async () => (await import("../forms/call")).openCall(create.name, {record})}
+      >
+        {t.incidents.skip}
+      </Button>
+    </Step>
+  );
+}
+
+const listOfficeNumbers = (): OfficeNumber[] =>
+  listDescriptions().flatMap(({name, columns}) =>
+    columns
+      .filter(({origin, key}) => origin === "numbered" && !key)
+      .map((column) => ({collection: name, column})),
+  );
+
 export function AfterRestore(): VNode | null {
   if (!status.value.restore) return null;
   const {began, ended} = status.value.restore;
@@ -64,6 +103,9 @@ export function AfterRestore(): VNode | null {
           .map((one) => (
             <NumberStep key={one.name} collection={one} />
           ))}
+        {listOfficeNumbers().map((one) => (
+          <OfficeNumberStep key={`${one.collection}/${one.column.name}`} {...one} />
+        ))}
         {Object.entries(t.incidents.checks).map(([name, [title, text]]) => (
           <Step key={name} title={title} text={text}>
             {name === "wallets" && <Button href="#members">{t.home.look}</Button>}

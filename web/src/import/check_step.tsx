@@ -10,6 +10,7 @@ import {downloadResult} from "./downloads";
 import type {Job} from "./job";
 import {isOpen} from "./preview";
 import {Progress, Stopped} from "./progress";
+import {isListOfChanges, listReplaced} from "./overwriting";
 import {FileNotes, OpenQuestions, Questions} from "./questions";
 import {type Risk, type Row, isChange} from "./row";
 import {RowTable} from "./row_table";
@@ -32,7 +33,9 @@ function CorrectionsNote({job}: {job: Job}) {
   </Button>;
   if (!overwrites) return <Note kind="lock" title={t.import.keepsExisting} buttons={button}/>;
   return <Note kind="warn" title={t.import.overwrites(formatNumber(rows.length))} buttons={button}>
-    {t.import.overwriteAdvice}
+    {t.import.overwriteAdvice}{" "}
+    {isListOfChanges(job.source) && rows.some(({finding}) => listReplaced(finding).length > 0) &&
+      t.import.purpose.replaces}
   </Note>;
 }
 
@@ -68,6 +71,7 @@ const LISTS: {name: keyof typeof t.import.lists; counts: RowTest; keeps?: RowTes
   {name: "attention", counts: needsAttention,
     keeps: (row) => !!row.isEdited || (!!row.isLeftOut && !row.doubt && !isOmittedCorrection(row))},
   {name: "odd", counts: (row) => row.doubt === "odd"},
+  {name: "jump", counts: (row) => row.doubt === "jump"},
   {name: "new", counts: (row) => row.status === "new"},
   {name: "equal", counts: (row) => row.doubt === "equal"},
   {name: "unchanged", counts: (row) => row.status === "unchanged"},

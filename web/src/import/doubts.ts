@@ -3,16 +3,19 @@
 // the page leaves such a row out until the user includes it.
 import type {CheckedRow, NodeRemark} from "./preview";
 
-export const DOUBTS = ["equal", "odd"] as const;
-/** The row equals a stored record, or does not look like the other rows. */
+export const DOUBTS = ["equal", "odd", "jump"] as const;
+/** The row equals a stored record, is unlike the other rows, or would move the numbers far. */
 export type Doubt = (typeof DOUBTS)[number];
 
 export function doubtOf({code}: NodeRemark): Doubt | undefined {
   if (code === "equal_record") return "equal";
+  if (code === "number_jump") return "jump";
   return code.startsWith("odd_") ? "odd" : undefined;
 }
 
 export function findDoubt(row: CheckedRow, among: readonly Doubt[]): Doubt | undefined {
-  if (row.status !== "new" && row.fault?.code !== "no_number") return undefined;
-  return among.find((doubt) => row.warnings?.some((one) => doubtOf(one) === doubt));
+  const isNew = row.status === "new" || row.fault?.code === "no_number";
+  return among
+    .filter((doubt) => isNew || (doubt === "jump" && row.status === "corrected"))
+    .find((doubt) => row.warnings?.some((one) => doubtOf(one) === doubt));
 }

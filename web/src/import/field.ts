@@ -3,7 +3,7 @@ import type {LedgerFunction, Schema} from "jotchain/types";
 import {Draft} from "../forms/draft";
 import {REASON} from "../forms/reason";
 import {plainSchema} from "../registers/plain_schema";
-import {isPrivate} from "../registers/properties";
+import {isPrivate, targetOf} from "../registers/properties";
 import {REMOVE_FILES, findWrapper, orderMembers, takesFiles} from "../registers/schema";
 import {type Scope, labelChoice, labelIn, scopeOf} from "../registers/scope";
 import {memberOf} from "../state/descriptions";
@@ -37,6 +37,10 @@ export class Field {
   /** A file may repeat the stored value of such a field, but the user may not change it. */
   get isFixed() {
     return this.#scope.verb === "update" && this.#draft.isFixed;
+  }
+
+  get isReference() {
+    return !!targetOf(this.#draft.schema);
   }
 
   /** Only such a field can get several columns. */

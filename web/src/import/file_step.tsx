@@ -9,6 +9,7 @@ import {labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {downloadExample} from "./downloads";
 import {type ChosenFile, FileDrop} from "./file_drop";
+import {leaveOutOverwriting} from "./overwriting";
 import {findUsualUpdate} from "./purpose";
 import {describeFailure} from "./remarks";
 import {Source} from "./source";
@@ -87,9 +88,14 @@ export function FileStep(props: TargetProps & {onRead: (source: Source) => void}
   }
   async function place(file: ChosenFile): Promise<void> {
     const {source, compared} = await findPlace(file);
-    const update = source && findUsualUpdate(source);
+    const update = source && (await findUsualUpdate(source));
     if (update) await read(update);
-    if (source) return onRead(update ?? source);
+    if (source) {
+      setReading(true);
+      await leaveOutOverwriting((reading.current = update ?? source)).finally(() => setReading(false));
+      reading.current = undefined;
+      return onRead(update ?? source);
+    }
     onTarget(undefined);
     setUnplaced({...file, compared});
   }

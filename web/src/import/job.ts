@@ -39,7 +39,7 @@ const isHiddenFromNode = (row: Row) => row.isLeftOut && row.isDecided && row.dou
 type Settings = {
   /** It stands among the user's changes. */
   title?: string;
-  /** New rows with these are left out at first.  Without a list, no doubt is even shown. */
+  /** New rows with these are left out at first.  Without a list, only a jump is even shown. */
   doubts?: readonly Doubt[];
 };
 
@@ -221,7 +221,7 @@ export class Job {
     const known = new Map(this.rows.value.map((row) => [row.number, row]));
     return findings.map((finding) => {
       const {number, cells, status} = finding;
-      const warnings = finding.warnings?.filter((one) => this.#doubts || !doubtOf(one));
+      const warnings = finding.warnings?.filter((one) => this.#doubts || (doubtOf(one) ?? "jump") === "jump");
       finding.warnings = warnings?.length ? warnings : undefined;
       const row = known.get(number) ?? {number, cells, status, finding};
       if (finding.fault?.code !== "left_out") row.finding = finding;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// A file without the key of its table can still name records, by a unique column.  Its rows are then
-// either changes of those records, or new ones.
+// A file from another system names records by a unique column, or by their running numbers.  Its rows
+// are then either changes of those records, or new ones.
 import type {RegisterColumn} from "jotchain/api";
 import type {LedgerFunction} from "jotchain/types";
 import type {VNode} from "preact";
@@ -8,9 +8,12 @@ import {useLayoutEffect, useRef, useState} from "preact/hooks";
 import {findCreate, findUpdate} from "../forms/revisions";
 import {scopeOf} from "../registers/scope";
 import {describeCollection} from "../state/descriptions";
+import {listRecords} from "../state/records";
 import {t} from "../texts";
+import {formatList} from "../texts/format";
 import {Note} from "../ui/basics";
-import {QuestionField} from "./questions";
+import {isOwnExport, leaveOutOverwriting} from "./overwriting";
+import {QuestionField, nameColumn} from "./questions";
 import {describeFailure} from "./remarks";
 import {Source} from "./source";
 
@@ -27,19 +30,42 @@ function findPurposes(source: Source): Purposes | undefined {
     describeCollection(name).columns.filter((one) => pathOf(one) === field),
   );
   // The node takes the first unique column of the file.
-  const column = columns.find(({unique}) => unique);
-  return column && !columns.some(({key}) => key) ? {column, create, update} : undefined;
+  const column = columns.find(({key}) => key) ?? columns.find(({unique}) => unique);
+  if (!column || (column.key && (column.origin !== "numbered" || isOwnExport(source))))
+    return undefined;
+  return {column, create, update};
 }
 
-const retarget = ({name, file, options}: Source, target: LedgerFunction): Source =>
-  new Source(target, name, file, options);
+/** The columns that the page has left out of changes can belong to new records. */
+function retarget({name, file, options, overwriting}: Source, target: LedgerFunction): Source {
+  const maps = options.maps?.filter((map) => !overwriting.some((at) => map === `#${at + 1}=`));
+  return new Source(target, name, file, {...options, maps});
+}
 
-/** A new record gets its number from the contract, so rows that have one mean present records. */
-export function findUsualUpdate(source: Source): Source | undefined {
+/**
+ * A new record gets its number from the contract, so rows that have one mean present records.  But a
+ * list that fits the table can bring its own keys, and so can a first one.
+ */
+export async function findUsualUpdate(source: Source): Promise<Source | undefined> {
   const found = findPurposes(source);
-  return found?.column.origin === "numbered" && source.target.name === found.create.name
-    ? retarget(source, found.update)
-    : undefined;
+  if (found?.column.origin !== "numbered" || source.target.name !== found.create.name)
+    return undefined;
+  const isEmpty = async (): Promise<boolean> =>
+    (await listRecords(scopeOf(source.target).name, {limit: 0, private: false})).total === 0;
+  if (found.column.key && (source.layout.value!.fits || (await isEmpty()))) return undefined;
+  return retarget(source, found.update);
+}
+
+function OverwritingNote({source}: {source: Source}): VNode | null {
+  const {columns} = source.layout.value!;
+  const names = source.overwriting
+    .filter((at) => columns.at(at) && !columns[at].field)
+    .map((at) => nameColumn(source, at));
+  return names.length === 0 ? null : (
+    <Note kind="warn" title={t.import.purpose.leftOut(formatList(names))}>
+      {t.import.purpose.replaces}
+    </Note>
+  );
 }
 
 type Props = {source: Source; onChange: (source: Source) => void};
@@ -50,7 +76,7 @@ export function PurposeQuestion({source, onChange}: Props): VNode | null {
   const pending = useRef<Source | undefined>(undefined);
   useLayoutEffect(() => () => pending.current?.stop(), []);
   const found = findPurposes(source);
-  if (!found) return null;
+  if (!found) return <OverwritingNote source={source} />;
   const words = t.import.purpose;
   const {column, create, update} = found;
   async function choose(name: string): Promise<void> {
@@ -58,6 +84,7 @@ export function PurposeQuestion({source, onChange}: Props): VNode | null {
     pending.current?.stop();
     setNext((pending.current = chosen));
     await chosen.read();
+    await leaveOutOverwriting(chosen).catch((error: unknown) => (chosen.error.value = error));
     if (pending.current !== chosen) return;
     pending.current = undefined;
     if (!chosen.error.value) onChange(chosen);
@@ -77,6 +104,7 @@ export function PurposeQuestion({source, onChange}: Props): VNode | null {
         }
         onChoose={choose}
       />
+      <OverwritingNote source={source} />
       {!!error && <Note kind="bad" title={describeFailure(error)} />}
     </>
   );

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the node asks and notes about a file as a whole.
 import type {JSX} from "preact";
+import {labelIn, scopeOfCollection} from "../registers/scope";
+import {describeCollection} from "../state/descriptions";
 import {t} from "../texts";
-import {formatNumber} from "../texts/format";
+import {formatNumber, labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
 import {isOpen} from "./preview";
 import {describeRemark} from "./remarks";
@@ -15,8 +17,15 @@ type Props = {source: Source; onAnswer: () => void};
 export const nameColumn = (source: Source, index: number): string =>
   source.layout.value!.columns[index]?.name || t.import.column(index + 1);
 
+function nameMeaning(table: string, column: string): string {
+  const names = column === "key" ? describeCollection(table).key : [column];
+  const labels = names.map((name) => labelIn(scopeOfCollection(table), [name]));
+  return `${labelOf(table)}: ${labels.join(", ") || column}`;
+}
+
 function nameChoice(source: Source, {option, remark}: Asked, value: string) {
   if (option === "sheet" || option === "encoding") return value;
+  if (option === "find-by") return nameMeaning(String(remark.params.table), value.split("=")[1]);
   const names: Record<string, string> = t.import.choices;
   if (option !== "map" && option !== "join") return names[value] ?? value;
   const [columns, path] = parseAssignment(value);

@@ -12,7 +12,7 @@ export type Asked = Question & {answer?: string};
 const isAboutColumns = ({option}: Question) => option === "map" || option === "join";
 /** One option answers all questions about dates, for example. */
 const identify = (question: Question) =>
-  isAboutColumns(question)
+  isAboutColumns(question) || question.option === "find-by"
     ? JSON.stringify([question.remark.code, question.remark.params])
     : question.option;
 
@@ -24,6 +24,8 @@ export class Source {
   readonly questions = signal<Asked[]>([]);
   readonly error = signal<unknown>(undefined);
   readonly isReading = signal(false);
+  /** The columns that the page has left out, because they would replace stored values. */
+  overwriting: number[] = [];
 
   #controller = new AbortController();
   #isOutdated = false;
@@ -54,6 +56,11 @@ export class Source {
     return {own_time_zone: findOwnZone(), ...this.#options, maps, joins};
   }
 
+  /** It ends the requests about this file. */
+  get signal(): AbortSignal {
+    return this.#controller.signal;
+  }
+
   findField(path: unknown): Field | undefined {
     return this.fields.find((field) => field.path === path);
   }
@@ -76,7 +83,7 @@ export class Source {
     const {target, file, options} = this;
     try {
       const {layout} = await staySignedIn(
-        requestPreview({action: target.name, file, options, signal: this.#controller.signal}),
+        requestPreview({action: target.name, file, options, signal: this.signal}),
       );
       if (!this.#isOutdated) this.show(layout);
     } catch (error) {
@@ -108,6 +115,7 @@ export class Source {
       one === question ? {...one, answer: value} : one,
     );
     if (question.option === "sheet") return this.chooseSheet(value);
+    if (question.option === "find-by") return this.#findBy(value);
     if (!isAboutColumns(question))
       return void Object.assign(this.#options, {[question.option.replace("-", "_")]: value});
     const [columns, path] = parseAssignment(value);
@@ -137,6 +145,20 @@ export class Source {
     this.questions.value = this.questions.value.filter((one) => !isAboutColumns(one));
   }
 
+  /** Says that those of these fields that are references have keys. */
+  withKeysIn(paths: string[]): this {
+    for (const path of paths) if (this.findField(path)?.isReference) this.#findBy(`${path}=key`);
+    return this;
+  }
+
+  /** The last choice for a field counts. */
+  #findBy(choice: string) {
+    this.#options.find_by = [
+      ...(this.#options.find_by ?? []).filter((one) => one !== choice),
+      choice,
+    ];
+  }
+
   #setColumns(path: string, columns: number[]) {
     for (const [column, field] of this.#assigned)
       if (field === path) this.#assigned.set(column, "");
@@ -148,7 +170,7 @@ export class Source {
 
   #forgetColumns(isKept: (question: Asked) => boolean) {
     this.#assigned.clear();
-    this.#options.date_order = this.#options.decimal_mark = undefined;
+    this.#options.date_order = this.#options.decimal_mark = this.#options.find_by = undefined;
     this.questions.value = this.questions.value.filter(isKept);
   }
 }

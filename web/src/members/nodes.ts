@@ -9,7 +9,7 @@ import "../texts/en_invitation";
 import {mayManage} from "./common";
 import {listStaffRoles} from "./organisations";
 import {limitRoles} from "./role_limit";
-import {isImportant, isReading} from "./roles";
+import {isImportant, isReading, opensBallots} from "./roles";
 import {saveForWallet} from "./sheets";
 
 /** The admins may still give the wallet some roles. */
@@ -37,11 +37,12 @@ export async function addOwnNode({token}: JoinRequest, keyId: string): Promise<v
       roles: roles.filter(isReading).slice(0, limitRoles() - SPARE_ROLES),
     },
   ];
-  if (roles.length > 0 && me.value!.listedRoles.every(isImportant))
+  const personal = roles.filter((role) => !opensBallots(role));
+  if (personal.length > 0 && me.value!.listedRoles.every(isImportant))
     actions.push({
       action: "staff.set_roles",
       wallet: me.value!.id,
-      give: roles.slice(0, limitRoles() - SPARE_ROLES),
+      give: personal.slice(0, limitRoles() - SPARE_ROLES),
       take: [],
     });
   await saveForWallet(wallet, actions, t.survival.addNode);

@@ -19,6 +19,9 @@ const READS = "reads_";
 const IMPORTANT = NETWORK_ROLES;
 
 export const isReading = (role: string) => role.startsWith(READS);
+/** The page proposes such a role only for nodes. */
+export const opensBallots = (role: string): boolean =>
+  isReading(role) && !!describeCollection(role.slice(READS.length)).secret_choices;
 /** To take such a role needs approval (docs/SPEC.md, section 5). */
 export const isImportant = (role: string) => IMPORTANT.includes(role);
 /** To give such a role needs approval. */
@@ -117,7 +120,9 @@ function RoleAdvice({ticked, reading}: {ticked: string[]; reading: string[]}) {
   const whole = ticked.filter((role) => !partial.some(({roles}) => roles.includes(role)));
   const used = listPrivateWriters().filter(({roles}) => roles.some((role) => whole.includes(role)))
     .flatMap(listReadingRolesOf);
-  const lacking = reading.filter((one) => used.includes(one) && !ticked.includes(one));
+  if (ticked.some(opensBallots)) return <Note kind="warn" title={t.members.opensBallots}/>;
+  const lacking = reading
+    .filter((one) => used.includes(one) && !ticked.includes(one) && !opensBallots(one));
   if (lacking.length === 0) return null;
   return <Note kind="warn" title={t.members.cannotRead}>
     {t.members.tickReading(describeReading(lacking))}

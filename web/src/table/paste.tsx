@@ -51,9 +51,13 @@ async function readBelow(collection: string, keys: string[]): Promise<Records> {
 function makeJob(plan: PastePlan, title: string, decimalMark?: string): Job {
   const obstacle = plan.fields.some(({isPrivate}) => isPrivate) && findObstacle(plan.called);
   if (obstacle) throw new Error(obstacle);
-  const {file, maps} = plan.writeFile();
+  const {file, maps, repeated} = plan.writeFile();
   const job = new Job(
-    new Source(plan.called, "clipboard", file, {maps, header_row: 1, decimal_mark: decimalMark}),
+    new Source(plan.called, "clipboard", file, {
+      maps,
+      header_row: 1,
+      decimal_mark: decimalMark,
+    }).withKeysIn(repeated),
     {title},
   );
   // Both protect against an old file.  This user sees the present rows, and has chosen the place.

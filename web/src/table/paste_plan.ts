@@ -122,7 +122,7 @@ export class PastePlan {
    * suspects stray quotes if a line of a cell has as many separators as there are columns before
    * it.  These quotes are right, so the separator is a tab, and an empty column comes first.
    */
-  writeFile(): {file: Blob; maps: string[]} {
+  writeFile(): {file: Blob; maps: string[]; repeated: string[]} {
     const paths = this.fields.map(({path}) => path);
     const lines = this.#lines.map((line) =>
       line.texts.size === 0
@@ -138,6 +138,7 @@ export class PastePlan {
     return {
       file: new Blob(["\ufeffsep=\t\n", ...rows]),
       maps: ["", ...paths].map((path, index) => `#${index + 1}=${path}`),
+      repeated: this.fields.filter(({steps}) => !this.#isPasted(steps[1])).map(({path}) => path),
     };
   }
 

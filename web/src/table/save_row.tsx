@@ -12,7 +12,7 @@ import {warnOfLeftOut} from "../forms/left_out";
 import {findObstacle} from "../forms/readers";
 import {describeFailure, findRefusedMember, isAboutRevision} from "../forms/refusals";
 import {makeUpdate, warnOfFormerReaders} from "../forms/revisions";
-import {compareWithStoredKeys, warnOfLookAlikes} from "../forms/typed_keys";
+import {compareWithStoredKeys, warnOfDoubts, warnOfLookAlikes} from "../forms/typed_keys";
 import {resolveNames} from "../forms/typed_names";
 import {isSame} from "../records/differences";
 import {stepsOf} from "../records/steps";
@@ -84,8 +84,10 @@ const recordOf = (edit: RowEdit): object =>
   );
 
 /** Runs just before the row is signed, so that rows keep their order and can wait for the node. */
-async function resolveReferences(edit: RowEdit): Promise<void> {
-  await Promise.all([...edit.cells.value.values()].map(({draft}) => resolveNames(draft)));
+async function checkCells(edit: RowEdit): Promise<void> {
+  const drafts = [...edit.cells.value.values()].map(({draft}) => draft);
+  await Promise.all(drafts.map((draft) => resolveNames(draft)));
+  if ((await Promise.all(drafts.map(warnOfDoubts))).includes(true)) throw new MarkedError();
 }
 
 async function create(edit: RowEdit, addReason: AddReason): Promise<number> {
@@ -97,7 +99,7 @@ async function create(edit: RowEdit, addReason: AddReason): Promise<number> {
   const description = describeCreation(called, collection, recordOf(edit));
   const readers = isRestricted(called.params) && {[READERS]: []};
   async function makeActions(): Promise<Action[]> {
-    await resolveReferences(edit);
+    await checkCells(edit);
     const record = recordOf(edit);
     // A reference can be the key, to which the description links.
     Object.assign(description, describeCreation(called, collection, record));
@@ -147,7 +149,7 @@ async function update(
   let before: unknown;
   async function makeActions(): Promise<Action[]> {
     await earlier?.waitUntilSaved();
-    await resolveReferences(edit);
+    await checkCells(edit);
     const {stored, shown} = await readBothForms(collection, key);
     await markConflicts(edit, (before = shown));
     const warning = warnOfSignOffs(collection, shown);

@@ -184,7 +184,7 @@ const texts: Texts = {
     erased: "gelöscht",
     notDelivered: (by) => `von ${by} noch nicht geliefert`,
     erasedView: "Ansicht ohne Namen",
-    notSearched: "Werte, die Ihnen verborgen sind, wurden nicht durchsucht.",
+    notSearched: (count) => `Einträge mit verborgenen oder fehlenden Werten, die nicht durchsucht wurden: ${count}.`,
   },
 
   table: {

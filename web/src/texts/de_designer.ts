@@ -529,9 +529,12 @@ const texts: DesignerTexts = {
         patternAdvice:
           "Die Nullen in RE-{0000} geben die Mindestzahl der Ziffern an. Mit {year} beginnt jedes Jahr bei 1. Ein Muster hat höchstens 40 Bytes.",
         next: (number) => `Die nächste Nummer ist ${number}.`,
+        looksDated: "Ein Teil des Musters sieht wie ein Datum aus, aber nur {year} ändert sich.",
         others: (count) => `Werte in anderer Form bleiben, wie sie sind: ${count}.`,
       },
       effects: {
+        keepsDate: (next) =>
+          `Die nächste Nummer ist ${next}, und ihr Datum bleibt in allen weiteren.`,
         givesNumbers:
           "Die Nummern sind öffentlich und eindeutig. Jeder neue Eintrag erhält die nächste.",
         choicesArePublic:

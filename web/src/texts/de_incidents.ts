@@ -19,6 +19,10 @@ const texts: IncidentTexts = {
     needsVersion:
       "Speichern Sie eine neue Version des Registers, um ausgegebene Nummern zu überspringen.",
     needsRole: "Eine berechtigte Person muss die ausgegebenen Nummern überspringen.",
+    continueAdvice: (next) =>
+      `Die nächste wäre ${next}. Wurde sie schon ausgegeben, erfassen Sie zuerst den Eintrag mit der höchsten ausgegebenen Nummer oder einen neuen mit einer höheren.`,
+    needsWriter:
+      "Eine berechtigte Person muss zuerst den Eintrag mit der höchsten ausgegebenen Nummer erfassen.",
     skip: "Nummern überspringen",
     newVersion: "Neue Version",
     checks: {

@@ -85,6 +85,8 @@ const texts: MemberTexts = {
     furtherRoleHint: "Tragen Sie hier eine Rolle ein, die ein Vertrag verlangt und die oben fehlt.",
     noRole:
       "Nichts ist ausgewählt. Der Teilnehmer sieht keine Namen und darf nur, was alle dürfen.",
+    opensBallots:
+      "Der Teilnehmer könnte sehen, wer wie gestimmt hat, auch während der Abstimmung. Das brauchen nur Knoten.",
     cannotRead: "Der Teilnehmer könnte private Werte eintragen, aber weder sehen noch suchen.",
     tickReading: (names) => `Um das zu erlauben, wählen Sie unter „Darf lesen“: ${names}.`,
     important: "Wichtige Rollen",

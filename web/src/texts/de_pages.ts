@@ -82,6 +82,8 @@ const texts: PageTexts = {
       question: "Was sind die Zeilen dieser Datei?",
       changes: (label) => `Änderungen der Einträge mit demselben Wert in „${label}“`,
       adds: "Neue Einträge",
+      leftOut: (columns) => `Weggelassen, weil es gespeicherte Werte ersetzen würde: ${columns}.`,
+      replaces: "Beträge werden nicht addiert. Eine zweite Teilzahlung ersetzt also die erste.",
     },
     leaveOut: "Weglassen",
     include: "Aufnehmen",
@@ -111,6 +113,10 @@ const texts: PageTexts = {
         count === "1"
           ? "1 neue Zeile sieht nicht wie die anderen aus."
           : `${count} neue Zeilen sehen nicht wie die anderen aus.`,
+      jump: (count) =>
+        count === "1"
+          ? "1 Zeile hat eine Nummer weit über allen anderen."
+          : `${count} Zeilen haben Nummern weit über allen anderen.`,
       equal: (count) =>
         count === "1"
           ? "1 Zeile gleicht einem gespeicherten Eintrag."
@@ -122,6 +128,7 @@ const texts: PageTexts = {
     },
     lists: {
       odd: "ungewöhnlich",
+      jump: "weit voraus",
       equal: "schon gespeichert",
       attention: "zu prüfen",
       new: "neu",
@@ -227,7 +234,13 @@ const texts: PageTexts = {
         `${count} weitere Zeilen werden übersprungen oder sind fehlerhaft. Der Import nennt sie.`,
       number_taken: ({key}) =>
         `Das Register hat die Nummer ${key} vergeben, vielleicht für einen anderen Eintrag. ` +
-        "Um die Zeile hinzuzufügen, leeren Sie ihre Nummer.",
+        "Sind die Zeilen Änderungen, geben Sie das im vorigen Schritt an. Ist die Zeile neu, leeren Sie ihre Nummer.",
+      no_record: ({key}) => `Kein Eintrag hat die ID ${key}.`,
+      several_meanings: ({label}) =>
+        `Was steht in den Zellen für „${label}“? Jede Auswahl zeigt, wie viele sie findet.`,
+      number_jump: ({instead}) =>
+        `Die nächste Nummer wäre ${instead}. Nach dieser sind alle weiteren unwiderruflich höher.`,
+      similar_value: ({instead}) => `Das sieht aus wie ${instead}, gilt aber als anderer Wert.`,
       unknown_unique: ({label}) => `Kein Eintrag hat diesen Wert in „${label}“.`,
       unknown_name: ({label}) =>
         `„${label}“ ist nicht der Name genau eines Eintrags, den Sie lesen können. ` +

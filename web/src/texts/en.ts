@@ -130,7 +130,7 @@ const texts = {
     erased: "erased",
     notDelivered: (by: string) => `not delivered by ${by} yet`,
     erasedView: "Unnamed view",
-    notSearched: "The values that are hidden from you were not searched.",
+    notSearched: (count: string) => `Records with hidden or missing values that were not searched: ${count}.`,
   },
 
   table: {

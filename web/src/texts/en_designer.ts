@@ -502,9 +502,12 @@ const texts = {
         patternAdvice:
           "The zeros in INV-{0000} give the least number of digits. With {year}, each year begins at 1. A pattern has at most 40 bytes.",
         next: (number: string): string => `The next number is ${number}.`,
+        looksDated: "A part of the pattern looks like a date, but only {year} ever changes.",
         others: (count: string): string => `Values of another form stay as they are: ${count}.`,
       },
       effects: {
+        keepsDate: (next: string): string =>
+          `The next number is ${next}, and the date in it stays in all later ones.`,
         givesNumbers: "The numbers are public and unique. Each new record gets the next one.",
         choicesArePublic:
           "The list of choices becomes public. The value of each record stays private.",

@@ -18,6 +18,10 @@ const texts = {
       "Continue after the highest number that was handed out, so that none is given twice.",
     needsVersion: "To skip the numbers that were handed out, save a new version of the register.",
     needsRole: "Someone with the right to do so must skip the numbers that were handed out.",
+    continueAdvice: (next: string): string =>
+      `The next one would be ${next}. If that was handed out, enter the record with the highest such number first, or a new record with a higher one.`,
+    needsWriter:
+      "Before anyone adds a record, someone with the right to do so must enter the one with the highest number that was handed out.",
     skip: "Skip numbers",
     newVersion: "New version",
     checks: {

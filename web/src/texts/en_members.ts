@@ -79,6 +79,8 @@ const texts = {
     furtherRoleHint: "Type it here if a contract asks for a role that is not listed.",
     noRole:
       "Nothing is ticked. This participant sees no names, and can do only what every participant can.",
+    opensBallots:
+      "This participant could see who has voted how, also during a vote. Only nodes need that.",
     cannotRead: "This participant could enter private values, but not see or search them.",
     tickReading: (names: string) => `To allow that, tick under “May read”: ${names}.`,
     important: "Important roles",

@@ -65,6 +65,8 @@ const texts = {
       question: "What are the rows of this file?",
       changes: (label: string) => `Changes of the records that have the same ${label}`,
       adds: "New records",
+      leftOut: (columns: string) => `Left out, because it would replace stored values: ${columns}.`,
+      replaces: "Amounts are not added up, so a second part payment replaces the first.",
     },
     leaveOut: "Leave out",
     include: "Include",
@@ -95,6 +97,7 @@ const texts = {
       corrected: "to overwrite",
       unchanged: "unchanged",
       odd: "unusual",
+      jump: "far ahead",
       equal: "already stored",
     },
     doubts: {
@@ -102,6 +105,10 @@ const texts = {
         count === "1"
           ? "1 new row does not look like the others."
           : `${count} new rows do not look like the others.`,
+      jump: (count: string) =>
+        count === "1"
+          ? "1 row has a number far above all others."
+          : `${count} rows have numbers far above all others.`,
       equal: (count: string) =>
         count === "1" ? "1 row equals a stored record." : `${count} rows equal stored records.`,
       leftOut: (count: string) =>
@@ -207,7 +214,14 @@ const texts = {
         `${count} further rows are skipped or faulty. The import names them.`,
       number_taken: ({key}: Values) =>
         `The register has given the number ${key} to a record that may be another one. ` +
-        "To add the row, empty its number.",
+        "If the rows are changes, go back and say so. If the row is a new record, empty its number.",
+      no_record: ({key}: Values) => `No record has the ID ${key}.`,
+      several_meanings: ({label}: Values) =>
+        `What do the cells for ${label} contain? Each choice shows how many it finds.`,
+      number_jump: ({instead}: Values) =>
+        `The next number would be ${instead}. After this one, all later ones are higher, which cannot be undone.`,
+      similar_value: ({instead}: Values) =>
+        `This looks like ${instead}, but counts as another value.`,
       unknown_unique: ({label}: Values) => `No record has this ${label}.`,
       unknown_name: ({label}: Values) =>
         `${label} is not the name of exactly one record that you can read. ` +

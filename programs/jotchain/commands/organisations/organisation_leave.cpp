@@ -34,7 +34,9 @@ void add_organisation_leave(cli::CommandLine& line) {
          .summary = "Take your organisation out of the network.",
          .details =
              "Only a manager can do this. The network then treats all its staff as revoked. To "
- "export its own values afterwards, start its node with --alone. The staff lose the roles admin, miner and witness. In protocol version 2, the admins must take these first.",
+             "export its own values afterwards, start its node with --alone. The staff lose the "
+             "roles admin, miner and witness. In protocol version 2, the admins must take these "
+             "first.",
          .example = "jotchain organisation leave alpha"});
     auto& options = command.make_options<OrganisationLeaveOptions>();
     command.add_text("id", options.id, "id of your organisation").required();

@@ -9,9 +9,9 @@
 #include "client/client.hpp"
 #include "client/files/file_arguments.hpp"
 #include "client/files/file_transfer.hpp"
+#include "client/identifiers/similar_keys.hpp"
 #include "client/private_values.hpp"
 #include "client/records.hpp"
-#include "client/similar_keys.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "registers/table.hpp"
 

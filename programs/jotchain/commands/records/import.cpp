@@ -22,7 +22,7 @@
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/list_options.hpp"
 #include "programs/jotchain/commands/records/import_report.hpp"
-#include "registers/reader_sources.hpp"
+#include "registers/access/reader_sources.hpp"
 #include "tables/layout/table_selection.hpp"
 #include "tables/private_file.hpp"
 
@@ -41,6 +41,7 @@ struct TableImportOptions {
     std::string result;
     std::vector<std::string> reasons;  // a list, so that an empty reason differs from none
     ReaderOptions readers;
+    bool only_changes = false;
     bool yes = false;
     bool dry_run = false;
     bool final = false;
@@ -55,9 +56,9 @@ tables::ImportFile read_import_file(const TableImportOptions& options) {
                                      sheets::kFileBytesMax >> 20)};
     const auto bytes = read_bytes(path, text::kTableLimit);
     try {
-        return {bytes,
-                tables::request_import_fields(options.common.node(), options.settings.action),
-                options.choices};
+        const auto request =
+            options.only_changes ? tables::request_change_fields : tables::request_import_fields;
+        return {bytes, request(options.common.node(), options.settings.action), options.choices};
     } catch (const tables::ImportError& error) {
         throw UsageError{path + ": " + error.what()};
     }
@@ -218,11 +219,17 @@ void add_import(cli::CommandLine& line) {
         .add_text("--action NAME", options.settings.action,
                   "action for each row, or a collection that declares its members")
         .required();
+    command.add_flag(
+        "--changes", options.only_changes,
+        "the rows only change records, as those of a bank do; a row without a record is faulty");
     command.add_list("--map COLUMN=FIELD", options.choices.maps,
                      "column whose name is not that of its field; COLUMN= ignores it. Repeat the "
                      "option for each column.");
     command.add_list("--join COLUMN+COLUMN=FIELD", options.choices.joins,
                      "columns whose cells are joined with a space, such as first and last name");
+    command.add_list(
+        "--find-by FIELD=COLUMN", options.choices.find_by,
+        "the cells of this reference are values of a unique column, or with FIELD=key keys");
     command.add_text("--sheet NAME", options.choices.sheet, "sheet of a workbook, or its number");
     command.add_text("--encoding NAME", options.choices.encoding,
                      "encoding of a CSV file, such as Windows-1250");

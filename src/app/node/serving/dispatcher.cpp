@@ -591,6 +591,7 @@ void Dispatcher::add_join_request(std::string token, const std::string& address)
 
 void Dispatcher::describe(api::NodeInfo& info) const {
     info.read_log = impl_->reads.info();
+    info.service_accounts = impl_->accounts.list_wallets();
     info.has_unconfirmed_keys = impl_->accounts.has_unconfirmed_keys();
     info.unavailable_views = impl_->published_views.list_unavailable();
     if (impl_->sign_on)

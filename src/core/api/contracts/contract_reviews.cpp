@@ -16,10 +16,10 @@
 #include "lang/compiler.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/records.hpp"
+#include "registers/access/role_guards.hpp"
 #include "registers/catalog.hpp"
 #include "registers/differences/code_difference.hpp"
 #include "registers/differences/document_difference.hpp"
-#include "registers/role_guards.hpp"
 #include "registers/sentence.hpp"
 
 namespace api {

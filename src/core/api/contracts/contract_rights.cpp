@@ -19,10 +19,10 @@
 #include "ledger/members.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "ledger/organisations/record_lists.hpp"
+#include "registers/access/role_guards.hpp"
 #include "registers/catalog.hpp"
 #include "registers/parser/earlier_sources.hpp"
 #include "registers/parser/parser.hpp"
-#include "registers/role_guards.hpp"
 #include "registers/sentence.hpp"
 #include "templates/adaptations.hpp"
 

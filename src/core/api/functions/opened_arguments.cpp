@@ -5,9 +5,9 @@
 
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
+#include "registers/access/reader_sources.hpp"
 #include "registers/catalog.hpp"
 #include "registers/differences/schema_members.hpp"
-#include "registers/reader_sources.hpp"
 
 namespace api {
 

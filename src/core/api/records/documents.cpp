@@ -16,7 +16,7 @@
 #include "chain/genesis.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/organisations/held_keys.hpp"
-#include "registers/role_guards.hpp"
+#include "registers/access/role_guards.hpp"
 
 namespace api {
 

@@ -7,17 +7,18 @@
 #include <utility>
 
 #include "api/access/peer_route.hpp"
+#include "api/status/advice/ballot_readers.hpp"
+#include "api/status/advice/leader_advice.hpp"
+#include "api/status/advice/mining_advice.hpp"
+#include "api/status/advice/protocol_advice.hpp"
+#include "api/status/advice/recovery_advice.hpp"
 #include "api/status/attachment_status.hpp"
 #include "api/status/backup_status.hpp"
 #include "api/status/health.hpp"
 #include "api/status/history_status.hpp"
-#include "api/status/leader_advice.hpp"
 #include "api/status/mail_status.hpp"
-#include "api/status/mining_advice.hpp"
 #include "api/status/organisation_status.hpp"
-#include "api/status/protocol_advice.hpp"
 #include "api/status/protocol_switch.hpp"
-#include "api/status/recovery_advice.hpp"
 #include "api/status/second_copy_status.hpp"
 #include "api/status/sign_on_status.hpp"
 #include "api/status/sites.hpp"
@@ -309,7 +310,8 @@ bool is_cut_off(const engine::View& view, const NodeInfo& info) {
 
 std::vector<std::string> list_warnings(const engine::View& view, const NodeInfo& info) {
     std::vector texts{warn_of_libtorrent(info), warn_of_empty_blocks(view),
-                      warn_of_missed_witnesses(view), warn_of_open_route(view, info)};
+                      warn_of_missed_witnesses(view), warn_of_open_route(view, info),
+                      warn_of_ballot_readers(view, info)};
     std::erase(texts, "");
     return texts;
 }

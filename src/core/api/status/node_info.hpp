@@ -198,9 +198,10 @@ struct NodeInfo {
     std::vector<std::string> unavailable_views;  // paths of published views that are switched on
     std::optional<MailInfo> mail;
     ReadLogInfo read_log;
-    bool has_unconfirmed_keys = false;          // API keys, after a restore
-    std::shared_ptr<const SignOnInfo> sign_on;  // null if the node does not offer it
-    std::int64_t attempts = 0;                  // of the miner, since the start
+    std::vector<base::WalletId> service_accounts;  // that this node signs for
+    bool has_unconfirmed_keys = false;             // API keys, after a restore
+    std::shared_ptr<const SignOnInfo> sign_on;     // null if the node does not offer it
+    std::int64_t attempts = 0;                     // of the miner, since the start
     std::int64_t attempts_per_second = 0;
     std::int64_t disk_free = 0;         // bytes, on the disk of the data directory
     std::int64_t disk_use_per_day = 0;  // bytes; see DiskForecast

@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "api/status/advice.hpp"
-#include "api/status/mining_advice.hpp"
+#include "api/status/advice/mining_advice.hpp"
 #include "api/status/sites.hpp"
 #include "ledger/members.hpp"
 #include "ledger/witnesses.hpp"

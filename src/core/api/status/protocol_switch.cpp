@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "api/status/advice.hpp"
+#include "api/status/advice/mining_advice.hpp"
 #include "api/status/change_warnings.hpp"
-#include "api/status/mining_advice.hpp"
 #include "api/status/sites.hpp"
 #include "api/status/wallet_names.hpp"
 #include "base/time_text.hpp"

@@ -11,6 +11,7 @@
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/records.hpp"
 #include "ledger/organisations/record_lists.hpp"
+#include "registers/access/role_guards.hpp"
 #include "registers/catalog.hpp"
 #include "registers/differences/audit_difference.hpp"
 #include "registers/differences/certificate_difference.hpp"
@@ -20,7 +21,6 @@
 #include "registers/differences/offers.hpp"
 #include "registers/differences/published_difference.hpp"
 #include "registers/differences/rights_difference.hpp"
-#include "registers/role_guards.hpp"
 
 namespace registers {
 

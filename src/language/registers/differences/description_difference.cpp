@@ -10,9 +10,10 @@
 
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
+#include "registers/access/reader_sources.hpp"
+#include "registers/access/readers.hpp"
 #include "registers/differences/limit_difference.hpp"
 #include "registers/differences/schema_members.hpp"
-#include "registers/reader_sources.hpp"
 #include "registers/table.hpp"
 
 namespace registers {
@@ -22,9 +23,6 @@ using base::Json;
 using loose::member_or_null;
 
 namespace {
-
-/// Who can read a value.  A later enumerator includes the readers of the earlier ones.
-enum class Audience : std::uint8_t { owner, role, everyone };
 
 Sentence name_audience(Audience audience) {
     switch (audience) {

@@ -13,7 +13,7 @@
 #include "client/wallets/wallet_files.hpp"
 #include "contract/contract.hpp"
 #include "ledger/organisations/record_lists.hpp"
-#include "registers/role_guards.hpp"
+#include "registers/access/role_guards.hpp"
 
 namespace client {
 

@@ -18,7 +18,7 @@
 #include "contract/disclosure.hpp"
 #include "ledger/actions.hpp"
 #include "ledger/organisations/record_lists.hpp"
-#include "registers/reader_sources.hpp"
+#include "registers/access/reader_sources.hpp"
 #include "registers/schema.hpp"
 
 namespace client {

@@ -14,7 +14,7 @@
 #include "contract/disclosure.hpp"
 #include "contract/file_schema.hpp"
 #include "contract/formats.hpp"
-#include "registers/reader_sources.hpp"
+#include "registers/access/reader_sources.hpp"
 #include "registers/schema.hpp"
 #include "registers/table.hpp"
 

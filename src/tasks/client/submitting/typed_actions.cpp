@@ -8,6 +8,7 @@
 #include <set>
 
 #include "client/client.hpp"
+#include "client/identifiers/identifier_doubts.hpp"
 #include "client/normal_texts.hpp"
 #include "client/sealing.hpp"
 #include "ledger/actions.hpp"
@@ -91,16 +92,21 @@ void prepare_typed_actions(const Node& node, std::vector<Json>& actions) {
         texts.note(*calls[i], actions[i]);
     }
     std::map<std::string, PossibleKeys> keys;  // by function
+    std::map<std::string, std::vector<const Json*>> valid;
     for (const auto& [i, fields] : calls) {
         actions[i] = texts.normalise(*fields, actions[i]);
         check_typed_dates(*fields, actions[i],
                           actions.size() == 1 ? "" : fmt::format("Action {}: ", i + 1));
         // A mistake can have put a private value into a public field.  Sealing reports it.
-        if (!fields->find_mistake(actions[i]))
-            add_possible_keys(*fields, actions[i], keys[fields->action()]);
+        if (fields->find_mistake(actions[i])) continue;
+        add_possible_keys(*fields, actions[i], keys[fields->action()]);
+        valid[fields->action()].push_back(&actions[i]);
     }
-    for (const auto& [name, possible] : keys)
+    for (const auto& [name, possible] : keys) {
         warn_of_look_alike_keys(node, functions.at(name), possible);
+        for (const auto& doubt : find_identifier_doubts(node, functions.at(name), valid.at(name)))
+            logging::write_note("warning: " + doubt.describe());
+    }
 }
 
 }  // namespace client

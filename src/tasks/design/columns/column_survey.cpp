@@ -6,8 +6,9 @@
 #include <iterator>
 
 #include "contract/formats.hpp"
-#include "design/columns/number_series.hpp"
+#include "design/columns/sparse_numbers.hpp"
 #include "design/names.hpp"
+#include "registers/numbers/number_series.hpp"
 #include "sheets/cell_values.hpp"
 #include "tables/cell_checks.hpp"
 #include "tables/fields/currencies.hpp"
@@ -258,12 +259,13 @@ void survey_series(ColumnSurvey& survey, FilledCells cells) {
     // The mark in 1,001 is no part of a pattern.
     const bool is_spelt =
         survey.has_only_digits || survey.lettered_codes > 0 || !survey.fits(Kind::integer);
-    auto series = find_series(values, 0);
+    auto series = registers::find_series(values, 0);
     if (!series || !series->is_dense || series->others > (series->has_zero ? 1U : 0U) ||
         !is_spelt || survey.has_sparse_numbers)
         return;
     survey.series = std::move(series->pattern);
     survey.has_zero = series->has_zero;
+    survey.looks_dated = series->looks_dated;
 }
 
 std::size_t count_dashes(FilledCells cells) {

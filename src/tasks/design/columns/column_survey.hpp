@@ -91,9 +91,10 @@ struct ColumnSurvey {
     std::size_t lettered_codes = 0;  // such as T1 and INV-001, which are hardly anything else
     bool counts_up = false;          // each of several whole numbers is one more than the last
     std::size_t shortest = 0;        // in characters
-    /// The pattern, if the cells are a dense series: see number_series.hpp.
+    /// The pattern, if the cells are a dense series: see registers::NumberSeries.
     std::optional<std::string> series = {};
     bool has_zero = false;            // in the series, so that no contract can continue it
+    bool looks_dated = false;         // the series, so that it is continued only on request
     bool has_sparse_numbers = false;  // they are long too, so they usually identify people
     OddCells error_values = {};       // such as #N/A; they count as blank
     OddCells stray_words = {};        // such as `tbd` among numbers or dates; they count as fitting

@@ -43,7 +43,8 @@ std::vector<PossibleType> TypeChooser::list(const std::vector<std::size_t>& key)
     };
     offer_kind(Kind::string);
     if (!sheet_.list_of.empty()) return types;
-    if (is_key && key.size() == 1 && column_.series && !column_.has_zero && choices_.has_protocol_3)
+    if (is_key && key.size() == 1 && column_.series && !column_.has_zero &&
+        choices_.has_protocol_3 && (!column_.looks_dated || chosen_.type == "number"))
         types.push_back({Kind::number});
     for (const auto kind : {Kind::text, Kind::integer, Kind::decimal, Kind::date, Kind::boolean})
         if (!is_key || kind == Kind::date || (kind == Kind::integer && key.size() > 1))

@@ -5,12 +5,12 @@
 
 #include "client/client.hpp"
 #include "contract/formats.hpp"
-#include "design/columns/number_series.hpp"
 #include "design/conversion.hpp"
 #include "design/json/edit_json.hpp"
 #include "design/json/optional_members.hpp"
 #include "design/names.hpp"
 #include "lang/registers/parse_register.hpp"
+#include "registers/numbers/number_series.hpp"
 #include "tables/fields/field_reader.hpp"
 #include "tables/preview_json.hpp"
 #include "text/normal_form.hpp"
@@ -217,8 +217,10 @@ Json check_requested_cells(const Json& json, const client::Clock& clock) {
     if (given.flag("series") == true) {
         for (auto& cell : cells) cell = text::clean(cell);
         report_duplicates(cells, checked);
-        if (const auto series = find_series(cells, std::stoi(tables::write_today(clock))))
-            answer.set("series", Json::object({{"next", series->next},
+        if (const auto series =
+                registers::find_series(cells, std::stoi(tables::write_today(clock))))
+            answer.set("series", Json::object({{"looks_dated", series->looks_dated},
+                                               {"next", series->spell_next()},
                                                {"others", to_json_count(series->others)},
                                                {"pattern", series->pattern}}));
     }

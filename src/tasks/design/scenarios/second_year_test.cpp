@@ -115,7 +115,7 @@ TEST_F(SecondYear, reports_the_duplicates_and_the_pattern_of_numbers) {
                          R"("cells":["A-1","A-2 ","","","A-2"]})";
     const auto answer = check_requested_cells(base::parse_json(request).value(), node.clock());
     EXPECT_EQ(base::write_json(client::member_of(answer, "series")),
-              R"({"next":"A-3","others":0,"pattern":"A-{0}"})");
+              R"({"looks_dated":false,"next":"A-3","others":0,"pattern":"A-{0}"})");
     std::vector<std::int64_t> faulty;
     for (const Json& one : client::list_of(answer, "remarks"))
         faulty.push_back(client::number_of(one, "index"));
@@ -134,8 +134,9 @@ TEST_F(SecondYear, finds_records_and_the_targets_of_references_by_a_unique_colum
         EXPECT_EQ(row.fault.value().code, "unknown_unique");
     EXPECT_EQ(clerk.import_table("update_fee", bank).at(0).status, tables::RowStatus::unchanged);
 
-    EXPECT_EQ(clerk.import_table("reminders", "fee\nINV-1001\n1\nINV-7\n").at(2).status,
+    EXPECT_EQ(clerk.import_table("reminders", "fee\nINV-1001\nINV-7\n").at(1).status,
               tables::RowStatus::faulty);
+    clerk.import_table("reminders", "no,fee\n2,1\n");
     EXPECT_EQ(client::text_of(read("reminders/1"), "fee"), "2");
     EXPECT_EQ(client::text_of(read("reminders/2"), "fee"), "1");
 }

@@ -12,7 +12,6 @@
 #include "client/records.hpp"
 #include "registers/types/value_type.hpp"
 #include "tables/cell_checks.hpp"
-#include "tables/registers/unique_values.hpp"
 
 namespace tables {
 
@@ -37,57 +36,6 @@ void remove_stored_keys(const client::Node& node, const std::string& target, Nam
     client::RecordReader reader{node, client::request_collection(node, target)};
     reader.skip_private_values();
     reader.read(selection, [&](const client::ListedRecord& record) { uses.erase(record.key); });
-}
-
-/// The unique columns of the target that a cell can mean.  Only a heading that names one of
-/// them, and not the reference, is more certain than a key.
-struct MeantColumns {
-    std::vector<std::string> names = {};
-    bool precede_keys = false;
-};
-
-MeantColumns list_meant_columns(const registers::Table& target, const ImportColumns& columns,
-                                std::size_t column) {
-    const auto& header = columns.header()[column];
-    const auto& field = *columns.fields().find(columns.paths()[column]);
-    const auto& reference = columns.fields().description().table().column(field.short_path());
-    MeantColumns meant;
-    for (const auto& one : target.columns) {
-        if (!one.is_unique || !one.type.target.empty()) continue;
-        if (names_column(one, header) && !names_column(reference, header))
-            return {{one.name}, true};
-        meant.names.push_back(one.name);
-    }
-    return meant;
-}
-
-void resolve_unique_values_of_field(const client::Node& node, const registers::Table& target,
-                                    const ImportColumns& columns, std::size_t column,
-                                    const RowList& rows, const std::string& wallet) {
-    const auto& field = *columns.fields().find(columns.paths()[column]);
-    const auto [names, precede_keys] = list_meant_columns(target, columns, column);
-    // Another row of the file can bring the key.
-    if (names.empty() ||
-        (!precede_keys && target.name == columns.fields().description().table().name))
-        return;
-    NameUses uses;
-    for (auto* row : rows)
-        if (const auto* value = field.find_in(row->action); value && value->string())
-            uses[*value->string()].rows.push_back(row);
-    if (!precede_keys && !uses.empty()) remove_stored_keys(node, target.name, uses);
-    if (uses.empty()) return;
-    for (const auto& name : names) {
-        const UniqueValues known{node, target, name, wallet};
-        for (auto& [value, use] : uses)
-            if (const auto* record = known.find(value)) use.keys.insert(record->key);
-    }
-    for (const auto& use : uses | std::views::values)
-        for (auto* row : use.rows) {
-            if (use.keys.size() == 1)
-                field.set_in(row->action, *use.keys.begin());
-            else if (precede_keys)
-                row->refuse(describe_unknown_value(target.name, field, column));
-        }
 }
 
 void resolve_names_of_field(const client::Node& node, DryRunner& runner,
@@ -142,16 +90,12 @@ std::vector<std::string> list_naming_members(const registers::Table& described) 
 }
 
 void resolve_named_references(const client::Node& node, DryRunner& runner,
-                              const ImportColumns& columns, const RowList& rows,
-                              const std::string& wallet) {
+                              const ImportColumns& columns, const RowList& rows) {
     for (std::size_t column = 0; column < columns.paths().size(); ++column) {
         const auto* field = columns.fields().find(columns.paths()[column]);
         const auto target =
             field != nullptr ? registers::read_column_type(field->schema).target : "";
-        if (target.empty()) continue;
-        resolve_unique_values_of_field(node, runner.describe(target), columns, column, rows,
-                                       wallet);
-        resolve_names_of_field(node, runner, columns, column, rows);
+        if (!target.empty()) resolve_names_of_field(node, runner, columns, column, rows);
     }
 }
 

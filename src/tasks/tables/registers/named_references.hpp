@@ -16,11 +16,10 @@ namespace tables {
 /// Returns the columns by whose values a cell can mean a record.
 std::vector<std::string> list_naming_members(const registers::Table& described);
 
-/// Replaces a reference that is no key by the key of the only record that has it in a unique
-/// column, as its `name`, or as a member of its title.  If several have it, the row becomes faulty.
-/// It reads the whole target once for each column with names.
+/// Replaces a reference that is no key by the key of the only record that has it as its `name`, or
+/// as a member of its title.  If several have it, the row becomes faulty. It reads the whole target
+/// once for each column with names.
 void resolve_named_references(const client::Node& node, DryRunner& runner,
-                              const ImportColumns& columns, const RowList& rows,
-                              const std::string& wallet);
+                              const ImportColumns& columns, const RowList& rows);
 
 }  // namespace tables

@@ -117,7 +117,8 @@ void RegisterChecker::warn_of_lost_sign_offs(ImportRow& row, const Json& before,
 
 void RegisterChecker::check_new(ImportRow& row) const {
     if (columns_.fields().description().verb() == registers::Verb::update)
-        return refuse(row, "There is no record " + row.record + " to correct.");
+        return row.refuse({"no_record", "There is no record " + row.record + " to correct.",
+                           Json::object({{"record", row.record}})});
     if (const auto mistake = columns_.fields().find_mistake(row.action))
         return refuse(row, *mistake);
     for (const auto& path : row.marked_fields)

@@ -8,10 +8,9 @@
 #include <map>
 #include <string>
 
-#include "base/hash.hpp"
 #include "client/client.hpp"
+#include "registers/numbers/numbering.hpp"
 #include "registers/table.hpp"
-#include "statements/running_number.hpp"
 
 namespace tables {
 
@@ -23,19 +22,14 @@ bool may_mean_other_record(const ImportRow* row) {
     return row->status == RowStatus::corrected && row->exported_revision.empty();
 }
 
-/// Groups the rows by the names of their ranges, which lang/registers/numbers.hpp describes.
+/// Groups the rows by the keys of their counters.
 std::map<std::string, NumberedRows> group_by_range(const registers::Table& collection,
                                                    const RowList& rows) {
-    auto pattern = collection.number_pattern.value_or("");
-    if (pattern.empty()) pattern = "{0}";
+    const auto numbering = registers::Numbering::find(collection, collection.key.front());
     std::map<std::string, NumberedRows> ranges;
-    for (auto* row : rows) {
-        const auto key = row->record.substr(row->record.find('/') + 1);
-        const auto start = collection.is_owned ? key.find('-') + 1 : 0;
-        if (const auto read = statements::read_running_number(pattern, key.substr(start)))
-            ranges[fmt::format("{}+{}{}", collection.name, key.substr(0, start), read->year)]
-                .emplace(read->number, row);
-    }
+    for (auto* row : numbering ? rows : RowList{})
+        if (const auto read = numbering->read(row->record.substr(row->record.find('/') + 1), ""))
+            ranges[numbering->find_counter_key(*read)].emplace(read->running.number, row);
     return ranges;
 }
 
@@ -61,11 +55,13 @@ RowList select_doubtful_rows(const NumberedRows& numbered, std::int64_t first, s
 }
 
 Remark describe_taken_number(const std::string& record) {
-    return {"number_taken",
-            record + " has got its number from the register, so the row may mean another record. "
-                     "To add the row, empty its number and pass --add-unnumbered. To replace the "
-                     "record, pass --allow-revert.",
-            base::Json::object({{"record", record}})};
+    return {
+        "number_taken",
+        record +
+            " has got its number from the register, so the row may mean another record. "
+            "If the rows change records, as those of a bank do, pass --changes. If the row is a "
+            "new record, empty its number and pass --add-unnumbered.",
+        base::Json::object({{"record", record}})};
 }
 
 }  // namespace
@@ -78,8 +74,8 @@ void refuse_taken_numbers(const client::Node& node, const ImportColumns& columns
         std::ranges::none_of(rows, may_mean_other_record))
         return;
     for (const auto& [range, numbered] : group_by_range(collection, rows)) {
-        const auto counter = node.find(fmt::format(
-            "/v1/state/{}/{}", action.contract().name_index(), base::hex(base::sha256(range))));
+        const auto counter =
+            node.find(fmt::format("/v1/state/{}/{}", action.contract().name_index(), range));
         const auto first = counter ? client::number_of(*counter, "first") : 0;
         if (!counter || first == 0) continue;
         const bool has_own_numbers = first > 1 || columns.is_export() ||

@@ -29,6 +29,7 @@ UniqueValues::UniqueValues(const client::Node& node, const registers::Table& tab
     client::RecordReader reader{node, client::request_table(node, table.name)};
     reader.skip_private_values();
     reader.read({}, [&](const client::ListedRecord& record) {
+        keys_.insert(record.key);
         const Json* value = record.stored.find(column);
         if (value == nullptr) return;
         auto kept = Json::object();

@@ -3,6 +3,7 @@
 #pragma once
 #include <cstddef>
 #include <map>
+#include <set>
 #include <string>
 
 #include "base/json.hpp"
@@ -27,8 +28,11 @@ class UniqueValues {
     };
     /// Returns null unless the value, which is a text or a number, means exactly one record.
     [[nodiscard]] const Record* find(const base::Json& value) const;
+    /// It also knows the records that have no value in the column.
+    [[nodiscard]] bool has_key(const std::string& key) const { return keys_.contains(key); }
 
   private:
+    std::set<std::string> keys_;
     std::string organisation_;
     std::multimap<std::string, Record> records_;
 };

@@ -279,6 +279,12 @@ Questions ask_keys(const Subject& subject, const Endpoint& endpoint) {
     return post_each(subject, endpoint, {base::write_json(Json::object({{"texts", texts}}))});
 }
 
+Questions ask_identifiers(const Subject& subject, const Endpoint& endpoint) {
+    const Json::Array texts(subject.words.begin(), subject.words.end());
+    const auto body = Json::object({{"column", "id"}, {"count", 1}, {"texts", texts}});
+    return post_each(subject, endpoint, {base::write_json(body)});
+}
+
 Questions ask_mentions(const Subject& subject, const Endpoint& endpoint) {
     Strings queries;
     for (const auto& probe : subject.probes)
@@ -505,6 +511,7 @@ std::vector<Topic> list_topics() {
         {private_values, ask_inbox, {"/v1/inbox/search"}},
         {success, ask_inbox, {"/v1/inbox/reject"}},
         {success, ask_keys, {"/v1/keys"}},
+        {success, ask_identifiers, {"/v1/identifiers/{collection}"}},
         {success, ask_mentions, {"/v1/mentions/{collection}"}},
         {success, ask_plainly, {"/v1/unerased/{collection}"}},
         {success, ask_designer, {"/v1/design/compile"}},

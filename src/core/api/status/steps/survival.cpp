@@ -15,8 +15,8 @@
 #include <vector>
 
 #include "api/status/advice.hpp"
+#include "api/status/advice/mining_advice.hpp"
 #include "api/status/backup_status.hpp"
-#include "api/status/mining_advice.hpp"
 #include "api/status/sites.hpp"
 #include "api/status/steps/next_step.hpp"
 #include "api/status/steps/organisation_steps.hpp"

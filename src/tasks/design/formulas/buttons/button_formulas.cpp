@@ -101,7 +101,11 @@ CheckedFormula ButtonFormulas::add_or_throw(const ButtonFormula& formula) {
     column.type = wanted;
     added_.push_back(column);
     const auto& term = column.formula.value();
-    return {lang::write_term(term), write_notation(term, scope_), column.is_private, column.name};
+    return {lang::write_term(term),
+            write_notation(term, scope_),
+            column.is_private,
+            column.name,
+            {formula.filled.collection, filled.name}};
 }
 
 std::expected<CheckedFormula, tables::Remark> ButtonFormulas::add(

@@ -23,6 +23,7 @@ struct CheckedFormula {
     std::string text;    // with the present labels
     bool is_private = false;
     std::string column = {};  // its name in ButtonFormulas::plan; empty if it gives no value
+    registers::TableColumn filled = {};  // with its present name
 };
 
 /// The formulas of one button, as further derived columns of its table.

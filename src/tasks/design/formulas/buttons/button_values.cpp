@@ -13,6 +13,7 @@
 #include "design/file_survey.hpp"
 #include "design/formulas/buttons/listed_inputs.hpp"
 #include "design/json/optional_members.hpp"
+#include "registers/access/readers.hpp"
 #include "tables/preview_json.hpp"
 
 namespace design {
@@ -40,6 +41,34 @@ Json describe_checked_formula(const std::expected<CheckedFormula, tables::Remark
     if (!checked) return Json::object({{"refusal", tables::describe_remark(checked.error())}});
     return Json::object(
         {{"private", checked->is_private}, {"source", checked->source}, {"text", checked->text}});
+}
+
+/// Lists each private input whose value the formula would give further readers.
+Json::Array describe_exposures(const registers::Register& contract,
+                               const registers::DerivedColumns& plan, const std::string& table,
+                               const CheckedFormula& formula) {
+    const auto list = [](const std::set<std::string>& names) {
+        return Json::Array(names.begin(), names.end());
+    };
+    const auto* column = plan.find(table, formula.column);
+    if (column == nullptr) return {};
+    Json::Array exposures;
+    for (const auto index : column->inputs) {
+        const auto& input = plan.inputs().at(index);
+        const auto further = registers::find_further_readers(
+            contract, {input.collection, input.member}, formula.filled);
+        const bool has_organisations =
+            further.audience != registers::Audience::owner || further.has_named_organisations;
+        if (has_organisations || !further.roles.empty() || !further.views.empty() ||
+            !further.certificates.empty())
+            exposures.push_back(Json::object({{"certificates", list(further.certificates)},
+                                              {"collection", input.collection},
+                                              {"column", input.member},
+                                              {"organisations", has_organisations},
+                                              {"roles", list(further.roles)},
+                                              {"views", list(further.views)}}));
+    }
+    return exposures;
 }
 
 /// A formula that gives no value is null among the `columns`.
@@ -108,19 +137,27 @@ Json compute_button_values(const client::Node& node, const ValuesRequest& reques
     if (!contract->table(request.table).is_declared)
         refuse("no_collection", "No contract declares the table " + request.table + '.');
     ButtonFormulas formulas{*contract, request.table, request.language};
-    Json::Array described;
-    std::vector<std::string> names;
+    std::vector<std::expected<CheckedFormula, tables::Remark>> results;
     for (const auto& formula : request.formulas) {
         tick();
-        const auto checked = formulas.add(formula);
+        results.push_back(formulas.add(formula));
+    }
+    const auto plan = formulas.plan();
+    Json::Array described;
+    std::vector<std::string> names;
+    for (const auto& checked : results) {
         described.push_back(describe_checked_formula(checked));
-        if (checked) names.push_back(checked->column);
+        if (!checked) continue;
+        names.push_back(checked->column);
+        if (auto exposures = describe_exposures(*contract, plan, request.table, *checked);
+            !exposures.empty())
+            described.back().set("exposures", std::move(exposures));
     }
     const bool are_valid = names.size() == request.formulas.size();
-    return Json::object({{"formulas", std::move(described)},
-                         {"records", are_valid ? compute_records(node, *contract, request,
-                                                                 formulas.plan(), names, tick)
-                                               : Json::Array{}}});
+    return Json::object(
+        {{"formulas", std::move(described)},
+         {"records", are_valid ? compute_records(node, *contract, request, plan, names, tick)
+                               : Json::Array{}}});
 }
 
 }  // namespace design

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The advice, the readiness and the metrics of a node whose network has protocol version 2.
-#include "api/status/leader_advice.hpp"
+#include "api/status/advice/leader_advice.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

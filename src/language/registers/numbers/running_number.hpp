@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace statements {
+namespace registers {
 
 struct RunningNumber {
     std::string year;
@@ -14,5 +14,7 @@ struct RunningNumber {
 
 /// `pattern` is like `TR-{year}-{0000}`, and `key` has no organisation before it.
 std::optional<RunningNumber> read_running_number(std::string pattern, std::string_view key);
+/// Requires: `lang::is_number_pattern`.
+std::string spell_running_number(std::string pattern, const RunningNumber& number);
 
-}  // namespace statements
+}  // namespace registers

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "client/similar_keys.hpp"
+#include "client/identifiers/similar_keys.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -25,23 +25,6 @@ constexpr std::size_t kAskedKeyBytesMax = 1'024;
 bool may_be_key(const std::string& text) {
     return !text.empty() && text.size() <= kAskedKeyBytesMax && base::is_utf8(text) &&
            !text.contains('\0');
-}
-
-std::vector<Json::Array> split_into_key_requests(const std::set<std::string>& texts) {
-    constexpr std::size_t kTextsMax = 2'000;
-    std::vector<Json::Array> batches;
-    std::size_t bytes = 0;
-    for (const auto& text : texts) {
-        if (!may_be_key(text)) continue;
-        if (batches.empty() || batches.back().size() == kTextsMax ||
-            bytes > api::kHttpBodyBytesMax * 3 / 4) {
-            batches.emplace_back();
-            bytes = 0;
-        }
-        batches.back().emplace_back(text);
-        bytes += base::quote_json(text).size() + 1;
-    }
-    return batches;
 }
 
 bool has_read_model(const Node& node) {
@@ -83,6 +66,23 @@ std::set<std::string> find_keys_in_state(const Node& node, const std::vector<std
 }
 
 }  // namespace
+
+std::vector<Json::Array> split_into_key_requests(const std::set<std::string>& texts) {
+    constexpr std::size_t kTextsMax = 2'000;
+    std::vector<Json::Array> batches;
+    std::size_t bytes = 0;
+    for (const auto& text : texts) {
+        if (!may_be_key(text)) continue;
+        if (batches.empty() || batches.back().size() == kTextsMax ||
+            bytes > api::kHttpBodyBytesMax * 3 / 4) {
+            batches.emplace_back();
+            bytes = 0;
+        }
+        batches.back().emplace_back(text);
+        bytes += base::quote_json(text).size() + 1;
+    }
+    return batches;
+}
 
 std::optional<std::vector<KeyMatch>> request_key_matches(const Node& node,
                                                          const std::set<std::string>& texts) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/status/leader_advice.hpp"
+#include "api/status/advice/leader_advice.hpp"
 
 #include <fmt/core.h>
 

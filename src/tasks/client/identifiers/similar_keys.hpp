@@ -20,6 +20,9 @@ struct KeyMatch {
     bool exists = false;  // otherwise its record was deleted
 };
 
+/// Each list fits into one request.  It leaves out the texts that cannot be keys.
+std::vector<base::Json::Array> split_into_key_requests(const std::set<std::string>& texts);
+
 /// Searches the index of all collections.  Returns nothing if the node cannot answer now.
 std::optional<std::vector<KeyMatch>> request_key_matches(const Node& node,
                                                          const std::set<std::string>& texts);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "registers/role_guards.hpp"
+#include "registers/access/role_guards.hpp"
 
 #include "base/loose_json.hpp"
 #include "ledger/actions.hpp"

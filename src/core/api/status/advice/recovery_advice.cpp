@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/status/recovery_advice.hpp"
+#include "api/status/advice/recovery_advice.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

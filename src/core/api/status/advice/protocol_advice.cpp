@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/status/protocol_advice.hpp"
+#include "api/status/advice/protocol_advice.hpp"
 
 #include <fmt/format.h>
 

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "statements/running_number.hpp"
+#include "registers/numbers/running_number.hpp"
+
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cstddef>
 
-namespace statements {
+namespace registers {
 
 namespace {
 
@@ -41,4 +43,12 @@ std::optional<RunningNumber> read_running_number(std::string pattern, std::strin
     return RunningNumber{year, std::stoll(digits)};
 }
 
-}  // namespace statements
+std::string spell_running_number(std::string pattern, const RunningNumber& number) {
+    if (const auto at = pattern.find(kYearPlaceholder); at != std::string::npos)
+        pattern.replace(at, kYearPlaceholder.size(), number.year);
+    const auto first = pattern.find("{0");
+    const auto width = pattern.find('}', first) - first - 1;
+    return pattern.replace(first, width + 2, fmt::format("{:0{}}", number.number, width));
+}
+
+}  // namespace registers

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "registers/reader_sources.hpp"
+#include "registers/access/reader_sources.hpp"
 
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/status/mining_advice.hpp"
+#include "api/status/advice/mining_advice.hpp"
 
 #include <fmt/format.h>
 #include <algorithm>

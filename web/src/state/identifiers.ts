@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+// The node knows the next numbers of a key or a unique column, and which values may be mistyped.
+import type {IdentifierRequest, Identifiers} from "jotchain/api";
+import {apiPath} from "jotchain/transport";
+import {client} from "./session";
+
+export const checkIdentifiers = (
+  collection: string,
+  body: IdentifierRequest,
+  signal?: AbortSignal,
+): Promise<Identifiers> => client.request(apiPath("identifiers", collection), {body, signal});
