@@ -165,7 +165,7 @@ async function lookUpNames(page, office) {
   await search.fill("holder56@example.org");
   await expect(page.getByText("Nothing found")).toBeVisible();
   await expect(
-    page.getByText("The values that are hidden from you were not searched."),
+    page.getByText("Records with hidden or missing values that were not searched"),
   ).toBeVisible();
   await search.fill("Omar Okafor");
   await expect(page.locator("tr.record th a")).toHaveText(["H056"]);

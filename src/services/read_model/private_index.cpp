@@ -161,6 +161,7 @@ struct PrivateLoader {
         return contract::reveal(sealed, [&](const std::string& digest) {
             auto opened = open(record, digest, terms);
             note(opened ? &opened->first : nullptr);
+            terms.has_unopened |= !opened;
             if (!opened) return std::optional{base::Json{}};
             auto& value = opened->second;
             if (!records.only) append_words(value, words);

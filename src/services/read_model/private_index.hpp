@@ -37,8 +37,9 @@ struct PrivateTerms {
     std::uint16_t column_count = 0;  // 0 without `facts`
     bool exists : 1 = false;
     bool lacks_values : 1 = false;
-    bool has_common : 1 = false;  // a value that is not restricted to organisations
-    bool has_own : 1 = false;     // a value that is
+    bool has_unopened : 1 = false;  // it lacks the value, or that is for other organisations
+    bool has_common : 1 = false;    // a value that is not restricted to organisations
+    bool has_own : 1 = false;       // a value that is
     /// The restricted values that a contract has moved here.  Other roles open them.
     std::forward_list<ledger::ValueId> moved;
     std::string text;  // the words, their columns, and then the sort keys

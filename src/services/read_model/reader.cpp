@@ -107,9 +107,12 @@ Result Reader::read_linked(const api::RecordQuery& query,
                            const std::function<Result(const Collection&)>& read) {
     auto collection = open_collection(query);
     LinkedTables tables{*this, query, std::bind_front(&Reader::open_collection, this)};
-    if (query.searches_titles)
+    if (query.searches_titles) {
         collection.searches.emplace_back(
             std::bind_front(find_by_titles, std::ref(tables), query.collection));
+        collection.list_unsearched_links =
+            std::bind_front(list_with_unsearched_titles, std::ref(tables), query.collection);
+    }
     if (!query.search.empty()) {
         const ChoiceSearch choices{*registers::find_table(block_.state, query.collection)};
         collection.searches.emplace_back(
@@ -287,6 +290,14 @@ std::vector<api::SimilarKey> Reader::find_similar_keys(const std::string& text) 
         const bool exists = block_.state.get(key).has_value();
         keys.push_back({std::move(key), exists});
     }
+    return keys;
+}
+
+std::vector<std::string> Reader::list_all_keys(const std::string& collection) {
+    std::vector<std::string> keys;
+    auto row = database_.query("SELECT key FROM records WHERE collection = ?",
+                               {find_collection(collection)});
+    while (row.next()) keys.push_back(row.text(0));
     return keys;
 }
 

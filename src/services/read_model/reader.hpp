@@ -41,6 +41,7 @@ class Reader final : public api::Queries {
     std::expected<api::Totals, api::QueryRefusal> compute_totals(
         const api::TotalsQuery& query) override;
     std::vector<api::SimilarKey> find_similar_keys(const std::string& text) override;
+    std::vector<std::string> list_all_keys(const std::string& collection) override;
     std::vector<api::RecordVersion> list_versions(const ledger::RecordKey& key, std::int64_t before,
                                                   std::int64_t limit) override;
     api::RecordEntries list_entries(const ledger::RecordKey& key, base::Height last,

@@ -34,6 +34,9 @@ class RowRules {
 
     /// Whether the caller may use the sort keys of this member.
     bool shows(std::int64_t record, const PrivateTerms& terms, const std::string& member);
+    bool shows_all(std::int64_t record, const PrivateTerms& terms) {
+        return decide(record, terms).shows_all;
+    }
     /// Whether the words of a column that the caller may read contain the text.  Requires: the
     /// words of the record do.
     bool shows_text(std::int64_t record, const PrivateTerms& terms, std::string_view text);

@@ -59,14 +59,21 @@ RecordIds subtract(const RecordIds& all, const RecordIds& others) {
     return rest;
 }
 
+/// Requires: the record has the member.
+bool is_unread(const Collection& collection, std::int64_t record, const PrivateTerms& terms,
+               const std::string& member, std::string_view sort_key) {
+    static const auto kAbsent = sort_key_of(nullptr);  // also that of a value that is not here
+    return (sort_key == kAbsent || !collection.visible(record, terms, member).exists) &&
+           !terms.is_plain(member);
+}
+
 /// Of a value that the caller lacks, a filter uses only that it has a digest, which blocks show.
 Verdict test_private_cell(const Collection& collection, std::int64_t record,
                           const PrivateTerms& terms, const SortKeyFilter& filter) {
-    static const auto kAbsent = sort_key_of(nullptr);  // also that of a value that is not here
+    static const auto kAbsent = sort_key_of(nullptr);
     const auto sort_key = terms.find_sort_key(filter.member);
     if (!sort_key) return to_verdict(!is_items(filter.index) && filter.accepts(kAbsent));
-    if ((sort_key == kAbsent || !collection.visible(record, terms, filter.member).exists) &&
-        !terms.is_plain(filter.member)) {
+    if (is_unread(collection, record, terms, filter.member, *sort_key)) {
         if (filter.accepts_missing || !filter.needs_only_digest)
             return test_missing(filter, registers::Cause::withheld);
         return to_verdict(filter.accepts(kContainerSortKey));
@@ -383,6 +390,32 @@ RecordIds find_term(const Collection& collection, const Selection& selected,
     return ids;
 }
 
+RecordIds list_unsearched(const Collection& collection, const Selection& selected,
+                          std::vector<std::string> members) {
+    const auto& table = *collection.description;
+    if (members.empty())
+        for (const auto& member : collection.members) members.push_back(member.first);
+    std::erase_if(members, [&](const std::string& name) {
+        return !collection.members.contains(name) || !collection.members.at(name).is_private ||
+               (table.is_declared && !table.column(name).has_private_part());
+    });
+    if (members.empty()) return {};
+    if (collection.private_terms == nullptr)
+        return selected ? *selected : collection.list_records();
+    const auto hides_value = [&](std::int64_t record, const PrivateTerms& terms) {
+        const bool sees_all = collection.rules ? collection.rules->shows_all(record, terms)
+                                               : role_opens_all(collection, terms);
+        if (sees_all && !terms.has_unopened) return false;
+        return std::ranges::any_of(members, [&](const std::string& member) {
+            const auto is_hidden = [&](std::string_view key) {
+                return is_unread(collection, record, terms, member, key);
+            };
+            return terms.find_sort_key(member, is_hidden).has_value();
+        });
+    };
+    return scan_private(collection, collection.private_terms->with_words(), selected, hides_value);
+}
+
 bool has_term(std::string_view words, const text::SearchTerm& term, bool is_whole) {
     const auto has_word = [&](const std::string& word) {
         return words.contains(delimit_word(word, is_whole));
@@ -412,12 +445,17 @@ std::optional<RecordIds> select_records(const Collection& collection, const api:
     const auto search = text::clean(query.search);
     if (terms.empty() && !search.empty()) return RecordIds{};
     const bool is_whole = search.starts_with('"') && search.ends_with('"');
+    RecordIds unsearched;
+    if (!terms.empty()) unsearched = list_unsearched(collection, selected);
+    if (!terms.empty() && collection.list_unsearched_links)
+        unsearched = unite(unsearched, intersect(selected, collection.list_unsearched_links()));
     for (const auto& term : terms) {
         auto found = find_term(collection, selected, term, is_whole);
         for (const auto& find : collection.searches)
             found = unite(found, intersect(selected, find(term, is_whole)));
         selected = std::move(found);
     }
+    if (!unsearched.empty()) unsearched = subtract(unsearched, selected.value());
     if (collection.links != nullptr)
         test_each(collection, candidates, std::bind_front(&LinkConditions::test, collection.links));
     const auto is_derived = [&](const SortKeyFilter& one) {
@@ -428,7 +466,7 @@ std::optional<RecordIds> select_records(const Collection& collection, const api:
         test_each(collection, candidates,
                   [&](std::int64_t record) { return collection.derived->test(record, filters); });
     const auto undecided = candidates.list_undecided();
-    collection.undecided = {std::ssize(undecided),
+    collection.undecided = {std::ssize(undecided) + std::ssize(unsearched),
                             std::ssize(subtract(undecided, candidates.unread))};
     if (!query.with_undecided) candidates.drop_undecided();
     return std::move(selected);

@@ -47,6 +47,8 @@ struct Collection {
     LinkConditions* links = nullptr;  // null unless the query has conditions on other records
     /// Each returns further matches of a search.
     std::vector<std::function<RecordIds(const text::SearchTerm&, bool is_whole)>> searches = {};
+    /// Returns further records that a search may have missed.  It can be empty.
+    std::function<RecordIds()> list_unsearched_links = {};
     mutable api::UndecidedCount undecided = {};  // of the last selection
     std::shared_ptr<RowRules> rules = {};        // null unless the caller reads by `read` rights
     struct MissingCells {
@@ -107,6 +109,11 @@ std::string find_unknown_member(const Collection& collection,
 /// Returns those of the selected records, or of all, that have the term in their own words.
 RecordIds find_term(const Collection& collection, const std::optional<RecordIds>& selected,
                     const text::SearchTerm& term, bool is_whole);
+/// Returns those of the selected records, or of all, in which a search cannot see the value of one
+/// of these members.  Without members, all count.  If the caller may read no private value of the
+/// collection, that is each record.
+RecordIds list_unsearched(const Collection& collection, const std::optional<RecordIds>& selected,
+                          std::vector<std::string> members = {});
 /// Requires: each of the folded words is between spaces.
 bool has_term(std::string_view words, const text::SearchTerm& term, bool is_whole);
 
@@ -118,7 +125,8 @@ std::optional<RecordIds> apply_filters(const Collection& collection,
                                        RowRules* rules = nullptr);
 
 /// Applies `keys`, `only_outdated`, the caller's rules, the filters, `links` and `search`.  Returns
-/// nullopt, which means all records, if the query has none of them.  Sets `undecided`.  Requires:
+/// nullopt, which means all records, if the query has none of them.  Sets `undecided`.  A record
+/// that the search may have missed only counts there, also with `with_undecided`.  Requires:
 /// `refuse_members` has no objection.
 std::optional<RecordIds> select_records(const Collection& collection, const api::RecordQuery& query,
                                         const std::vector<SortKeyFilter>& filters);

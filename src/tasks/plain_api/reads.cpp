@@ -97,10 +97,13 @@ api::Response answer_csv(const Call& call, const Table& table, std::string query
     // A file has no place for a count, so it has the undecided rows, with their marks.
     if (!has("with_undecided")) query += "&with_undecided=true";
     CsvFile file{table};
-    open_rows(call, table, [&](const client::ListedRecord& record) {
-        file.add(flatten(table, record));
-    }).read_all(query + "&following=true", has("sort") || has("view"));
-    return file.finish();
+    auto rows = open_rows(
+        call, table, [&](const client::ListedRecord& record) { file.add(flatten(table, record)); });
+    rows.read_all(query + "&following=true", has("sort") || has("view"));
+    auto response = file.finish();
+    if (rows.undecided() > 0)
+        response.headers.emplace_back("Jotchain-Undecided", std::to_string(rows.undecided()));
+    return response;
 }
 
 Json summarise_table(const Table& table) {

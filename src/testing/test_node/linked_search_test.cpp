@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "base/loose_json.hpp"
 #include "client/client.hpp"
 #include "client/organisations/own_organisation.hpp"
 #include "test_node/service_account.hpp"
@@ -63,6 +64,23 @@ TEST_F(LinkedSearch, follows_two_references_to_a_present_title) {
         {"action":"erase_holder","id":"H1","erased":["name"]}])");
     EXPECT_EQ(find("fees?q=berg"), "BC");
     EXPECT_EQ(find("fees?q=lund") + find("fees?q=mueller"), "");
+}
+
+TEST_F(LinkedSearch, counts_the_records_that_it_could_not_search_as_undecided) {
+    const auto count = [&](const char* user, const std::string& path) {
+        return base::loose::number_or(node.user(user).node.get(path), "undecided", 0);
+    };
+    EXPECT_EQ(count("founder", "/v1/private/holders?q=nobody"), 0);
+    EXPECT_EQ(count("founder", "/v1/records/holders?q=h1"), 1);
+    EXPECT_EQ(count("bob", "/v1/private/holders?q=kiel"), 1) << "he sees only H1, without its town";
+    EXPECT_EQ(count("bob", "/v1/private/holders?q=ada"), 0);
+    EXPECT_EQ(count("alice", "/v1/records/licences?q=nobody"), 0);
+    const std::string fees = "/v1/records/fees?q=lund&titles=true&linked=true";
+    EXPECT_EQ(count("founder", fees), 0);
+    EXPECT_EQ(count("bob", fees), 1);
+    EXPECT_EQ(count("alice", fees), 3);
+    EXPECT_EQ(count("alice", fees + "&where.licence=L1"), 1);
+    EXPECT_EQ(find("holders?q=h1&with_undecided=true"), "H1");
 }
 
 TEST_F(LinkedSearch, uses_only_what_the_caller_may_read_and_sends_none_of_it) {

@@ -29,6 +29,8 @@ collection wards {{ key id: string(1..9); doctor: wallet; create, update by cler
 collection stays {{ key id: string(1..9); patient: ref patients; ward: ref wards;
     open: bool default true; create, update, delete by clerk; }}
 certificate "Pass" for patients {{ show id; issue by clerk; read by patient if account == caller; }}
+certificate "Bill" for stays {{ show patient.name; issue by clerk;
+    read by patient if patient.account == caller; }}
 view "Orphans" attention by clerk = wards where revoked(doctor);
 )";
 
@@ -149,6 +151,27 @@ TEST_F(NarrowReading, a_certificate_opens_to_its_person_but_not_to_the_next_one_
     submit("alice", R"("action":"delete_patient","id":"A")");
     create("patient", R"("id":"A","name":"Carol","account":")" + wallet("carol") + '"');
     EXPECT_THAT(read("carol", list) + single('A'), Not(HasSubstr(link('A'))));
+}
+
+TEST_F(NarrowReading, a_certificate_stays_closed_to_the_person_to_whom_its_record_is_corrected) {
+    submit("founder", R"("action":"set_stay_site","url":"https://a.example","name":"A")");
+    const auto certify = [&](char mark) {
+        const auto link = std::string(22, mark) + '.' + std::string(43, 'A');
+        submit("alice", fmt::format(R"("action":"certify_stay","id":"urn:uuid:{:036}",)"
+                                    R"("record":"A","link":"{}","shows":"{}")",
+                                    int{mark}, link, std::string(64, 'a')));
+        return link;
+    };
+    const auto of_ada = certify('A');
+    update("stay", "A", R"("patient":"C","ward":"W")");
+    const auto of_cleo = certify('C');
+    const auto* list = "private/stays_certificates";
+    EXPECT_THAT(read("carol", list), testing::AllOf(HasSubstr(of_cleo), Not(HasSubstr(of_ada))));
+    EXPECT_THAT(read("carol", fmt::format("{}?key=urn:uuid:{:036}", list, int{'A'})),
+                Not(HasSubstr(of_ada)));
+    update("stay", "A", R"("patient":"A","ward":"W")");
+    update("patient", "A", R"("account":")" + wallet("carol") + '"');
+    EXPECT_THAT(read("carol", list), testing::AllOf(HasSubstr(of_ada), Not(HasSubstr(of_cleo))));
 }
 
 TEST_F(NarrowReading, a_view_finds_revoked_wallets_and_waits_only_for_its_roles) {

@@ -17,13 +17,14 @@ import {labelOf} from "../texts/format";
 import {cleanText, compareTexts} from "../texts/unicode";
 import type {Control} from "../ui/field";
 import {isComposing} from "../ui/keyboard";
+import {NotSearched} from "../widgets/values";
 import {type Option, findTypedOption} from "./options";
 
 type PickerProps = {control: Control; value: string; onChange: (value: string) => void};
 /** `links` has the titles of the records that it refers to. */
 type Suggestion = Option & {links: string};
 /** `exact` is the record whose key is the text.  It is null if there is none. */
-type Suggestions = {exact?: Suggestion | null; rows: Suggestion[]};
+type Suggestions = {exact?: Suggestion | null; rows: Suggestion[]; undecided?: number};
 
 const TYPING_PAUSE_SECONDS = 0.12;
 
@@ -35,15 +36,16 @@ function useSuggestions(collection: string, text: string, listsAll: boolean) {
       return rows.map(({key}, at) => ({key, title: titles[at], links: links[at]}));
     }
     const search = async (q?: string) =>
-      (await searchRecords(collection, {q, limit: 6, signal}).catch(ignoreUnknown))?.rows ?? [];
-    if (!text.trim()) return {rows: listsAll ? await addTitles(await search()) : []};
+      await searchRecords(collection, {q, limit: 6, signal}).catch(ignoreUnknown) ??
+        {rows: [], undecided: 0};
+    if (!text.trim()) return {rows: listsAll ? await addTitles((await search()).rows) : []};
     await sleep(TYPING_PAUSE_SECONDS, signal);
-    const [key, records] = await Promise.all([resolveKey(collection, text, signal), search(text)]);
+    const [key, found] = await Promise.all([resolveKey(collection, text, signal), search(text)]);
     const stored = await readRecord(collection, key, {signal});
-    const rows = await addTitles(stored ? [stored] : records);
+    const rows = await addTitles(stored ? [stored] : found.rows);
     // The form would not send any other form of the key, so the user must choose that record.
     return stored && (key === text || key === cleanText(text)) ? {exact: rows[0], rows: []}
-      : {exact: null, rows};
+      : {exact: null, rows, undecided: found.undecided};
   }, [text]);
 }
 
@@ -107,7 +109,8 @@ export function RecordPicker(props: RecordPickerProps) {
       </li>)}
     </ul>
     <p class="hint" role="status">
-      {!isLoading && !rows.length && (data?.exact === null ? t.forms.unknownKey : hint)}
+      {!isLoading && !rows.length && (data?.exact === null ? t.forms.unknownKey : hint)}{" "}
+      {!isLoading && !rows.length && <NotSearched count={data?.undecided}/>}
     </p>
   </div>;
 }

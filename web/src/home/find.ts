@@ -26,14 +26,15 @@ function keepMatches(results: Result[], q: string) {
 }
 
 async function findRecords(collection: string, link: string, q: string, signal: AbortSignal) {
-  const {rows, own, total} = await searchRecords(collection, {q, limit: RESULTS_PER_GROUP, signal});
+  const {rows, own, total, undecided} =
+    await searchRecords(collection, {q, limit: RESULTS_PER_GROUP, signal});
   const titles = await findTitles(collection, rows, signal);
   const links = await describeLinks(collection, rows.slice(own), titles.slice(own), signal);
   const results = rows.map(({key}, index): Result => ({title: titles[index],
     detail: links[index - own] || showKey(collection, key), link: linkToRecord(collection, key)}));
   if (total > rows.length)
     results.push({title: t.register.showAll(total), link, onOpen: () => presetSearch(collection, q)});
-  return {results, isDirect: own > 0};
+  return {results, isDirect: own > 0, undecided};
 }
 
 function findOthers(q: string): ResultGroup[] {
@@ -52,14 +53,17 @@ function findOthers(q: string): ResultGroup[] {
   ];
 }
 
-export async function findEverything(q: string, signal: AbortSignal): Promise<ResultGroup[]> {
+type Found = {groups: ResultGroup[]; undecided: number};
+
+export async function findEverything(q: string, signal: AbortSignal): Promise<Found> {
   if (q) await sleep(TYPING_PAUSE_SECONDS, signal);
   const searched = q ? listSearched() : [];
   const requests = searched.map(async ({name, to, label, icon}) =>
     ({title: label, icon, ...await findRecords(name, linkTo(...to), q, signal)}));
   const [receipt, ...groups] = await Promise.all([findReceipt(q, signal), ...requests]);
   // Enter opens the first result, which must be the holder, and not one of her fees.
-  return [{title: t.navigation.inbox, icon: "import", results: receipt},
+  const all = [{title: t.navigation.inbox, icon: "import", results: receipt},
     ...groups.filter(({isDirect}) => isDirect), ...findOthers(q),
     ...groups.filter(({isDirect}) => !isDirect)].filter(({results}) => results.length);
+  return {groups: all, undecided: groups.reduce((sum, {undecided}) => sum + undecided, 0)};
 }

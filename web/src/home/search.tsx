@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The search across everything.  It is a combobox: the focus stays in its field.
 import {useLayoutEffect, useState} from "preact/hooks";
-import {listSearched} from "../state/collections";
 import {useQuery} from "../state/query";
 import {navigate} from "../state/router";
 import {t} from "../texts";
@@ -45,7 +44,7 @@ function SearchDialog() {
   const [{q, index, isEntered}, setState] = useState({q: "", index: 0, isEntered: false});
   const found = useQuery([],
     async (signal) => (await import("./find")).findEverything(q.trim(), signal), [q.trim()]);
-  const results = found.data?.flatMap((group) => group.results) ?? [];
+  const results = found.data?.groups.flatMap((group) => group.results) ?? [];
   const chosen = results.at(index);
   // Enter can come before the answer of the node.  It must not open a result of an earlier text.
   useLayoutEffect(() => {
@@ -71,13 +70,13 @@ function SearchDialog() {
     </div>
     <div aria-busy={found.isLoading}>
       <Loaded query={found}>
-        {(groups) => groups.length > 0 && <Results groups={groups} chosen={chosen}/>}
+        {({groups}) => groups.length > 0 && <Results groups={groups} chosen={chosen}/>}
       </Loaded>
     </div>
     <div role="status">
-      {found.data?.length === 0 && <Empty icon="search" title={t.table.nothingFound}>
-        <NotSearched collections={listSearched().map(({name}) => name)}/> {t.home.searchAdvice}
-      </Empty>}
+      {found.data?.groups.length === 0 &&
+        <Empty icon="search" title={t.table.nothingFound}>{t.home.searchAdvice}</Empty>}
+      <p class="hint wide"><NotSearched count={found.data?.undecided}/></p>
     </div>
     {!q && <ShortcutSetting/>}
   </Dialog>;

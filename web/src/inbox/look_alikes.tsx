@@ -13,6 +13,7 @@ import {t} from "../texts";
 import {formatList} from "../texts/format";
 import {Button} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
+import {NotSearched} from "../widgets/values";
 import {listFilled} from "./entries";
 import {
   type Answer,
@@ -45,14 +46,16 @@ const listAnswers = (part: Part): Answer[] =>
 async function findLookAlikes(
   part: Part,
   signal: AbortSignal,
-): Promise<(LookAlike & {title: string})[]> {
+): Promise<{all: (LookAlike & {title: string})[]; undecided: number}> {
   const {collection} = part;
   const answers = listAnswers(part);
   const found = new Map<string, Candidate>();
+  let undecided = 0;
   for (const search of planSearches(answers)) {
     const options = {...VALUES_ONLY, ...search, signal};
-    const {records} = await listRecords<Candidate["value"]>(collection, options);
-    for (const row of records) found.set(row.key, row);
+    const list = await listRecords<Candidate["value"]>(collection, options);
+    for (const row of list.records) found.set(row.key, row);
+    undecided = Math.max(undecided, (list.undecided ?? 0) - (list.undecided_erased ?? 0));
   }
   const best = rankLookAlikes(answers, [...found.values()]);
   const titles = await findTitles(
@@ -60,7 +63,7 @@ async function findLookAlikes(
     best.map(({row}) => row),
     signal,
   );
-  return best.map((one, index) => ({...one, title: titles[index]}));
+  return {all: best.map((one, index) => ({...one, title: titles[index]})), undecided};
 }
 
 type Props = {
@@ -75,8 +78,9 @@ export function LookAlikes({part, title: heading, buttons}: Props): VNode {
   return (
     <section>
       <h2>{heading}</h2>
+      <NotSearched count={query.data?.undecided} />
       <Loaded query={query}>
-        {(all) =>
+        {({all}) =>
           all.length === 0 ? (
             <p class="under">{t.inbox.noLookAlikes}</p>
           ) : (

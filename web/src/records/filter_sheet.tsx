@@ -21,12 +21,13 @@ import {SearchField} from "../ui/table";
 import {Loaded} from "../widgets/loaded";
 import {Sheet} from "../widgets/sheet";
 import {Value} from "../widgets/untyped_value";
+import {NotSearched} from "../widgets/values";
 import {type Condition, listConditions} from "./filters";
 
 const OFFERED_MAX = 40;
 const PAGES_MAX = 4;
 
-type Offer = {values: unknown[]; isComplete: boolean};
+type Offer = {values: unknown[]; isComplete: boolean; undecided?: number};
 
 function listFixedValues({schema, isOwner}: Member): unknown[] | undefined {
   if (isOwner) return [...organisations.value.keys()];
@@ -44,11 +45,11 @@ async function readValues(
     const {texts, isComplete} = await listDistinct(scope.name, name, signal, PAGES_MAX);
     return {values: [...texts].filter((text) => fold(text).includes(fold(q))), isComplete};
   }
-  const {records, next} = await listRecords(scope.name, {q, limit: 200, signal});
+  const {records, next, undecided} = await listRecords(scope.name, {q, limit: 200, signal});
   const texts = records
     .map(({value}) => memberOf(value, name))
     .filter((text): text is string => typeof text === "string" && fold(text).includes(fold(q)));
-  return {values: [...new Set(texts)].sort(compareTexts), isComplete: !next};
+  return {values: [...new Set(texts)].sort(compareTexts), isComplete: !next, undecided};
 }
 
 function ValueChoice({member, ticked}: {member: Member; ticked: Signal<unknown[]>}): VNode {
@@ -56,7 +57,7 @@ function ValueChoice({member, ticked}: {member: Member; ticked: Signal<unknown[]
   const fixed = listFixedValues(member);
   const offer = useQuery(
     [],
-    async (signal) =>
+    async (signal): Promise<Offer> =>
       fixed ? {values: fixed, isComplete: true} : readValues(member, q.trim(), signal),
     [q.trim()],
   );
@@ -69,7 +70,7 @@ function ValueChoice({member, ticked}: {member: Member; ticked: Signal<unknown[]
       <legend>{t.register.values}</legend>
       {!fixed && <SearchField label={t.common.search} value={q} onInput={setQ} />}
       <Loaded query={offer}>
-        {({values, isComplete}) => (
+        {({values, isComplete, undecided}) => (
           <>
             {[
               ...new Set([...values.slice(0, fixed ? Infinity : OFFERED_MAX), ...ticked.value]),
@@ -87,6 +88,7 @@ function ValueChoice({member, ticked}: {member: Member; ticked: Signal<unknown[]
                 )}
               </label>
             ))}
+            {member.isPrivate && <NotSearched count={undecided} />}
             {!fixed && (!isComplete || values.length > OFFERED_MAX) && (
               <p class="hint">{t.register.searchForOthers}</p>
             )}

@@ -83,9 +83,10 @@ function useList<V>(props: RecordTableProps<V>) {
   const options = {q: view.q.trim() || undefined,
     sort: view.sort === "-" ? "-key" : view.sort || undefined, where};
   const page = useQuery([collection, "epochs", ...topics ?? []], async (signal) => {
-    const {records, total = 0} = await listRecords<V>(collection,
+    const {records, total = 0, undecided} = await listRecords<V>(collection,
       {...options, sort: options.sort ?? "key", offset: view.offset, limit: PAGE_SIZE, signal});
-    return {rows: await extend?.(records, signal) ?? records, total, isFiltered: !!options.q};
+    return {rows: await extend?.(records, signal) ?? records, total, undecided,
+      isFiltered: !!options.q};
   }, [options, view.offset]);
   return {view, change, options, page};
 }
@@ -116,13 +117,12 @@ export function RecordTable<V>(props: RecordTableProps<V>) {
       </div>
     </div>
     {printout}
+    {options.q && <p class="under"><NotSearched count={page.data?.undecided}/></p>}
     {page.data && page.data.total > page.data.rows.length &&
       <p class="printed">{t.register.onlyOnePage}</p>}
     <Loaded query={page}>{({rows, total}) => total === 0
       ? <div role="status">
-        <Empty icon="search" title={t.table.nothingFound} buttons={clear}>
-          {options.q && <NotSearched collections={[collection]}/>}
-        </Empty>
+        <Empty icon="search" title={t.table.nothingFound} buttons={clear}/>
       </div>
       : <>
         <Table rows={rows} columns={columns} selection={{keys: ticked, onChange: setTicked}}

@@ -10,7 +10,7 @@ import {findTitles, ignoreUnknown, listTitleMembers} from "./titles";
 const REFERENCES_MAX = 2;
 
 /** The first `own` rows match by their own values, and the others only through a reference. */
-export type Matches = {rows: Row<unknown>[]; own: number; total: number};
+export type Matches = {rows: Row<unknown>[]; own: number; total: number; undecided: number};
 
 const hasReference = (members: Member[]): boolean =>
   members.some((one) => one.target || hasReference(one.members));
@@ -36,6 +36,7 @@ export async function searchRecords(
     rows: [...rows.values()].slice(0, options.limit),
     own,
     total: (linked ?? direct).total ?? 0,
+    undecided: (linked ?? direct).undecided ?? 0,
   };
 }
 

@@ -40,7 +40,6 @@ import {Button, Empty, Heading, Note} from "../ui/basics";
 import {SearchField} from "../ui/table";
 import {Loaded} from "../widgets/loaded";
 import {showDialog} from "../widgets/sheet";
-import {NotSearched} from "../widgets/values";
 import {BulkBar} from "./bulk_bar";
 import {Chart, ChartButton} from "./chart/chart";
 import {Grid} from "./grid";
@@ -157,8 +156,6 @@ type NoRowsProps = {list: ShownList; change: Change; isUndecided: boolean};
 
 function NoRows({list, change, isUndecided}: NoRowsProps): VNode {
   const {
-    collection,
-    members,
     view,
     filters,
     options: {q},
@@ -174,13 +171,7 @@ function NoRows({list, change, isUndecided}: NoRowsProps): VNode {
       {filters.length > 0 ? t.grid.clearFilters : t.table.clear}
     </Button>
   );
-  return (
-    <Empty icon="search" title={t.table.nothingFound} buttons={clear}>
-      {q && (
-        <NotSearched collections={[collection, ...members.flatMap(({target}) => target ?? [])]} />
-      )}
-    </Empty>
-  );
+  return <Empty icon="search" title={t.table.nothingFound} buttons={clear} />;
 }
 
 const listOtherFilters = ({filters}: ShownList, {member}: Filter): Filter[] =>
@@ -338,7 +329,12 @@ export function CollectionPage(given: Props): VNode {
       ))}
       {!!loaded?.outdated && <OutdatedNote collection={collection} count={loaded.outdated} />}
       {!!loaded?.undecided && (
-        <Note kind="warn" title={t.formula.undecided(formatNumber(loaded.undecided))} />
+        <Note
+          kind="warn"
+          title={(loaded.list.options.q ? t.private.notSearched : t.formula.undecided)(
+            formatNumber(loaded.undecided),
+          )}
+        />
       )}
       <div class="list" aria-busy={!isCurrent || totals.isLoading}>
         <Tools {...{sheet, list, change, showColumns}} q={chosen.q} isPlain={!view && !own}>

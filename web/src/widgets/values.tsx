@@ -2,11 +2,9 @@
 // How far the values of records can be trusted.
 import type {ComponentChildren as Children} from "preact";
 import {type ChangeState, findChange} from "../state/changes";
-import {admins, finalHeight, mayRead, nameOrganisation, status} from "../state/network";
-import {useQuery} from "../state/query";
-import {client} from "../state/session";
+import {admins, finalHeight, nameOrganisation, status} from "../state/network";
 import {t} from "../texts";
-import {formatList, showDirections} from "../texts/format";
+import {formatList, formatNumber, showDirections} from "../texts/format";
 
 /** Only Home, where the user can make a backup, shows `alone`. */
 type BadgeState = ChangeState | "alone";
@@ -30,10 +28,6 @@ export const Affiliation = ({id}: {id?: string}) => !id ? null
 
 export const listAdmins = () => formatList(admins.value.map(({name}) => name), "disjunction");
 
-/** Explains an empty result, if the search had to leave out private values. */
-export function NotSearched({collections}: {collections: string[]}) {
-  const {data: all} = useQuery([], () => client.collections());
-  const hasHidden = all?.some(({name, members}) =>
-    collections.includes(name) && !mayRead(name) && members.some((member) => member.private));
-  return hasHidden ? <strong>{t.private.notSearched}</strong> : null;
-}
+/** `count` is the `undecided` of a search. */
+export const NotSearched = ({count}: {count?: number}) =>
+  count ? <strong>{t.private.notSearched(formatNumber(count))}</strong> : null;

@@ -23,9 +23,9 @@ Headers list_cors_headers(const Request& request, const std::vector<std::string>
             "Authorization, Content-Type, Idempotency-Key, If-Match, If-None-Match");
         headers.emplace_back("Access-Control-Max-Age", "600");
     } else {
-        headers.emplace_back(
-            "Access-Control-Expose-Headers",
-            "ETag, Idempotent-Replayed, Jotchain-Transaction, Location, Retry-After");
+        headers.emplace_back("Access-Control-Expose-Headers",
+                             "ETag, Idempotent-Replayed, Jotchain-Transaction, Jotchain-Undecided, "
+                             "Location, Retry-After");
     }
     return headers;
 }

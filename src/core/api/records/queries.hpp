@@ -66,7 +66,7 @@ struct RecordQuery {
     bool with_following = false;
 };
 
-/// Counts the records about which a filter cannot decide.
+/// Counts the records about which a filter or a search cannot decide.
 struct UndecidedCount {
     std::int64_t all = 0;
     std::int64_t erased = 0;  // of these, only erased cells leave them undecided
@@ -235,6 +235,8 @@ class Queries {
     virtual std::expected<Totals, QueryRefusal> compute_totals(const TotalsQuery& query) = 0;
     /// Returns keys of all collections that look like the text, or are the text.
     virtual std::vector<SimilarKey> find_similar_keys(const std::string& text) = 0;
+    /// Also returns those of deleted and undone records.
+    virtual std::vector<std::string> list_all_keys(const std::string& collection) = 0;
     /// Newest first, below the position `before`.
     virtual std::vector<RecordVersion> list_versions(const ledger::RecordKey& key,
                                                      std::int64_t before, std::int64_t limit) = 0;

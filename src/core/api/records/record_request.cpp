@@ -14,6 +14,7 @@
 #include "api/records/record_filters.hpp"
 #include "api/records/time_parameters.hpp"
 #include "contract/formats.hpp"
+#include "registers/access/readers.hpp"
 #include "registers/catalog.hpp"
 
 namespace api {
@@ -62,12 +63,15 @@ std::optional<Response> refuse_unreadable_columns(const RecordRequest& request,
 }
 
 /// A search cannot say in which column it has found a record.
-bool is_arranged_by_choice(const RecordQuery& query, const registers::Table& table) {
-    const auto is_choice = std::bind_front(is_private_choice, std::cref(table));
+bool is_arranged_by_choice(const RecordQuery& query, const registers::Table& table,
+                           const registers::Register& contract) {
+    const auto is_choice = std::bind_front(registers::is_private_choice, std::cref(table));
+    const auto tests_linked_choice =
+        std::bind_front(registers::tests_private_choice, std::cref(contract), table.name);
     const auto is_other_private = [&](const registers::Column& column) {
         return column.type.is_private && !is_choice(column.name);
     };
-    return is_choice(query.sort) ||
+    return is_choice(query.sort) || std::ranges::any_of(query.links, tests_linked_choice) ||
            std::ranges::any_of(query.filters, is_choice, &registers::Condition::column) ||
            (!query.search.empty() &&
             std::ranges::any_of(table.columns, is_choice, &registers::Column::name) &&
@@ -130,16 +134,6 @@ void grant_rights(RecordQuery& query, const PrivateReader* reader) {
     query.partial_rights = rights.is_partial() ? &rights : nullptr;
 }
 
-bool is_private_choice(const registers::Table& table, const std::string& name) {
-    constexpr std::int64_t kCodeLengthMax = 3;  // such as the letter of a ballot
-    const auto& type = table.type_of(name);
-    if (!type.is_private) return false;
-    const auto& column = table.column(name);
-    return !column.choices.empty() || !type.choices.empty() || type.is(registers::kBooleanType) ||
-           (type.is(registers::kTextType) &&
-            registers::read_limits(column.plain_schema()).second <= kCodeLengthMax);
-}
-
 std::optional<Response> complete_query(RecordRequest& request, const registers::Table& description,
                                        Queries& queries, const engine::View& node,
                                        PrivateReader* reader) {
@@ -156,7 +150,9 @@ std::optional<Response> complete_query(RecordRequest& request, const registers::
     query.descending = sort.starts_with('-');
     query.sort = sort.substr(query.descending ? 1 : 0);
     grant_rights(query, reader);
-    if (request.caller.reads && is_arranged_by_choice(query, description))
+    if (request.caller.reads && is_arranged_by_choice(query, description,
+                                                      *registers::find_owning_register(
+                                                          queries.block().state, query.collection)))
         request.caller.reads->omit_keys();
     if (reader != nullptr || request.reads_linked)
         query.find_reader = LinkedReaders{node, queries, request.caller, request.person,

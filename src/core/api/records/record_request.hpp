@@ -39,10 +39,6 @@ RecordRequest take_conditions(ListParameters& parameters, const NodeRequest& req
 /// Lets the query use the private values that `reader` may show.  Null grants nothing.
 void grant_rights(RecordQuery& query, const PrivateReader* reader);
 
-/// Whether this private column has few values.  The log of reads names no records that such a
-/// column selects, groups or sorts, because it would keep their values after an erasure.
-bool is_private_choice(const registers::Table& table, const std::string& name);
-
 /// Gives the query its order, the conditions of its view, and the rights of `reader`, which may be
 /// null.  Returns an error if something is wrong with it.
 std::optional<Response> complete_query(RecordRequest& request, const registers::Table& description,

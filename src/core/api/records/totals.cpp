@@ -15,6 +15,7 @@
 #include "api/rights/totals_sources.hpp"
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
+#include "registers/access/readers.hpp"
 #include "registers/catalog.hpp"
 #include "registers/period.hpp"
 #include "registers/table.hpp"
@@ -104,7 +105,8 @@ Response answer_totals(RecordRequest request, TotalsQuery query, Queries& querie
     const bool has_periods = query.group && query.group->period != Grouping::Period::none;
     if (has_periods) query.choose_zone(request.zone, registers::list_registers(state), collection);
     query.records = request.query;
-    if (request.caller.reads && query.group && is_private_choice(description, query.group->member))
+    if (request.caller.reads && query.group &&
+        registers::is_private_choice(description, query.group->member))
         request.caller.reads->omit_keys();
     std::optional<TotalsSources> sources;
     if (request.caller.reads && query.records.find_reader) {

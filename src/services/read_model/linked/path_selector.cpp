@@ -35,7 +35,7 @@ std::optional<RecordIds> PathSelector::select(const Collection& collection,
     auto selected = select_by_paths(collection, rule, rule.paths);
     if (selected && !rights_.columns().description.rights.certified.empty())
         std::erase_if(*selected, [&](std::int64_t record) {
-            return !certifies_present_record(collection, record, rule.paths.front().steps.front());
+            return !certifies_present_record(collection, record, rule.paths);
         });
     for (const auto& search : rule.searches)
         selected = intersect(selected, select_by_search(collection, rule, search));
@@ -71,10 +71,22 @@ RecordIds PathSelector::select_by_search(const Collection& collection, const api
 }
 
 bool PathSelector::certifies_present_record(const Collection& certificates, std::int64_t record,
-                                            const api::ReachedColumn& certified) const {
+                                            const std::vector<api::PathFilter>& paths) const {
     const auto issued = read_origins(rights_.columns(), certificates.read_key(record));
     const auto key = base::loose::text_or_empty(issued.present(), "record");
-    return read_origins(*certified.table, key).creation() <= issued.creation();
+    const auto& table = *paths.front().steps.front().table;
+    auto writes = read_record_writes(database_, {table.description.name, key}, height_);
+    const api::RecordOrigins now{table, writes};
+    std::erase_if(writes.entries,
+                  [&](const auto& one) { return one.version.position > issued.creation(); });
+    const api::RecordOrigins then{table, writes};
+    // A certificate stays that of the person to whom its record referred when it was issued.
+    const auto has_same_reference = [&](const api::PathFilter& path) {
+        const auto& name = path.steps.front().name();
+        return path.steps.size() == 1 || base::loose::member_or_null(then.present(), name) ==
+                                             base::loose::member_or_null(now.present(), name);
+    };
+    return now.creation() <= issued.creation() && std::ranges::all_of(paths, has_same_reference);
 }
 
 api::RecordOrigins PathSelector::read_origins(const api::TableRights& table,

@@ -39,7 +39,7 @@ class PathSelector {
     /// A certificate does not keep its record from being deleted.  Another person can then get the
     /// key, and must not get the certificates of the first one.
     [[nodiscard]] bool certifies_present_record(const Collection& certificates, std::int64_t record,
-                                                const api::ReachedColumn& certified) const;
+                                                const std::vector<api::PathFilter>& paths) const;
     [[nodiscard]] api::RecordOrigins read_origins(const api::TableRights& table,
                                                   const std::string& key) const;
     /// Returns the keys that the first reference of the path may have.

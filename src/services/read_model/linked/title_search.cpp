@@ -2,6 +2,7 @@
 #include "read_model/linked/title_search.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <ranges>
 #include <set>
@@ -18,6 +19,7 @@ namespace {
 constexpr int kSearchedReferencesMax = 2;
 /// A title can contain the title of another record, and records can refer to each other.
 constexpr int kInnerTitlesMax = 2;
+constexpr std::size_t kFollowedTitlesMax = 1'000;  // of those that the caller cannot read
 
 std::vector<std::string> list_title_members(const Collection& collection) {
     if (!collection.description->is_declared) return {"name", "title"};
@@ -62,8 +64,8 @@ std::vector<std::string> list_member_paths(const Collection& collection) {
 /// Goes backwards from the matching titles.  References are public, so only the titles need rights.
 struct TitleSearch {
     LinkedTables& tables;
-    const text::SearchTerm& term;
-    bool is_whole;
+    /// Returns the records of a table that match by these members of their title.
+    std::function<RecordIds(CellReader&, const std::vector<std::string>& members)> select;
     std::map<std::pair<std::string, int>, RecordIds> titled = {};  // by collection and depth
 
     /// Adds the records that refer to a matching title at one of these paths.
@@ -87,14 +89,7 @@ struct TitleSearch {
             return known->second;
         auto& table = tables.open(name);
         const auto members = list_title_members(table.collection());
-        // The index does not know which member has a word.
-        auto ids = find_term(table.collection(), std::nullopt, term, is_whole);
-        std::erase_if(ids, [&](std::int64_t record) {
-            std::string words;
-            for (const auto& member : members)
-                if (const auto value = table.read(record, member)) append_words(*value, words);
-            return !has_term(words + ' ', term, is_whole);
-        });
+        auto ids = select(table, members);
         const bool follows_all =
             depth + 1 < kSearchedReferencesMax && table.collection().description->is_declared;
         const auto paths = follows_all ? list_member_paths(table.collection()) : members;
@@ -106,9 +101,35 @@ struct TitleSearch {
 
 RecordIds find_by_titles(LinkedTables& tables, const std::string& collection,
                          const text::SearchTerm& term, bool is_whole) {
+    const auto select = [&](CellReader& table, const std::vector<std::string>& members) {
+        // The index does not know which member has a word.
+        auto ids = find_term(table.collection(), std::nullopt, term, is_whole);
+        std::erase_if(ids, [&](std::int64_t record) {
+            std::string words;
+            for (const auto& member : members)
+                if (const auto value = table.read(record, member)) append_words(*value, words);
+            return !has_term(words + ' ', term, is_whole);
+        });
+        return ids;
+    };
     auto& table = tables.open(collection);
-    return TitleSearch{tables, term, is_whole}.add_referring(
+    return TitleSearch{tables, select}.add_referring({}, table,
+                                                     list_member_paths(table.collection()), 0);
+}
+
+RecordIds list_with_unsearched_titles(LinkedTables& tables, const std::string& collection) {
+    bool are_too_many = false;
+    const auto select = [&](CellReader& table, const std::vector<std::string>& members) {
+        auto ids = members.empty() ? RecordIds{}
+                                   : list_unsearched(table.collection(), std::nullopt, members);
+        if (ids.size() <= kFollowedTitlesMax) return ids;
+        are_too_many = true;
+        return RecordIds{};
+    };
+    auto& table = tables.open(collection);
+    const auto ids = TitleSearch{tables, select}.add_referring(
         {}, table, list_member_paths(table.collection()), 0);
+    return are_too_many ? table.collection().list_records() : ids;
 }
 
 }  // namespace read_model

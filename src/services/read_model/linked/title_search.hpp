@@ -14,4 +14,8 @@ namespace read_model {
 RecordIds find_by_titles(LinkedTables& tables, const std::string& collection,
                          const text::SearchTerm& term, bool is_whole);
 
+/// Returns the records whose references show a title that the caller cannot read wholly.  If there
+/// are many such titles, it returns all records.
+RecordIds list_with_unsearched_titles(LinkedTables& tables, const std::string& collection);
+
 }  // namespace read_model

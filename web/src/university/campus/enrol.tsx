@@ -12,6 +12,7 @@ import {Empty, Note} from "../../ui/basics";
 import {SearchField} from "../../ui/table";
 import {Loaded} from "../../widgets/loaded";
 import {Sheet} from "../../widgets/sheet";
+import {NotSearched} from "../../widgets/values";
 import {
   type Enrolment, type Entry, type Registry, keysOfEnrolment, readText, titleOf,
 } from "./data";
@@ -37,7 +38,7 @@ const listKeys = (pair: Enrolment) => keysOfEnrolment(pair)
   .slice(0, (pair.course + pair.student).includes("/") ? 2 : 1);
 
 async function findChoices(props: EnrolProps, q: string, signal: AbortSignal) {
-  const {records, total = 0} = await listRecords<Entry>(props.collection,
+  const {records, total = 0, undecided} = await listRecords<Entry>(props.collection,
     {q: q.trim() || undefined, sort: "key", limit: CHOICES_MAX, signal});
   const existing = await readRecords<Enrolment>("enrolments",
     listPairs(props, records.map(({key}) => key)).flatMap(listKeys), {signal});
@@ -48,7 +49,7 @@ async function findChoices(props: EnrolProps, q: string, signal: AbortSignal) {
     department: readText(value.department),
     isEnrolled: listPairs(props, [key]).every(exists),
   }));
-  return {choices, more: total - choices.length};
+  return {choices, undecided, more: total - choices.length};
 }
 
 type Refusal = {reason: string; choice: Choice; label: string};
@@ -111,10 +112,11 @@ export function EnrolSheet(props: EnrolProps) {
     <BulkProgress monitor={monitor}/>
     {result && <Refusals {...result}/>}
     <SearchField label={t.common.search} value={q} onInput={setQ}/>
-    <Loaded query={found}>{({choices, more}) => <div class="after">
+    <Loaded query={found}>{({choices, more, undecided}) => <div class="after">
       {[...choices, ...chosen.filter(({id}) => !choices.some((one) => one.id === id))]
         .map(showChoice)}
       {choices.length === 0 && <Empty icon="search" title={t.table.nothingFound}/>}
+      <NotSearched count={undecided}/>
       {more > 0 && <p class="hint">{t.campus.searchForMore(more)}</p>}
     </div>}</Loaded>
   </Sheet>;
