@@ -10,5 +10,5 @@ jot_module(test_node TESTING
     TESTS_USE contract published registers
     LINKS source_tree GTest::gtest)
 jot_module(lives TESTING
-    USES base client design os registers sheets sim statement_files statements tables test_node testnet contract
+    USES base certificates client design os registers sheets sim statement_files statements tables test_node testnet contract
         archive api read_model)

@@ -37,6 +37,16 @@ class Dice {
             return about(topic).about(std::invoke(name, item)).seed_;
         });
     }
+    /// Each item has a `weight`.
+    template <class Items>
+    [[nodiscard]] const auto& pick_by_weight(std::string_view topic, const Items& items) const {
+        int sum = 0;
+        for (const auto& item : items) sum += item.weight;
+        int rest = between(topic, 1, sum);
+        auto item = items.begin();
+        for (; rest > item->weight; ++item) rest -= item->weight;
+        return *item;
+    }
 
   private:
     std::uint64_t seed_;

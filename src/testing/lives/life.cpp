@@ -8,6 +8,7 @@
 #include <iterator>
 
 #include "lives/checks/checks.hpp"
+#include "lives/permit_life.hpp"
 #include "lives/steps.hpp"
 #include "lives/world.hpp"
 #include "lives/worlds/comparison.hpp"
@@ -17,15 +18,6 @@
 namespace lives {
 
 namespace {
-
-const StepKind& draw_step_kind(const Dice& dice, const std::vector<StepKind>& kinds) {
-    int sum = 0;
-    for (const auto& kind : kinds) sum += kind.weight;
-    int rest = dice.between("kind", 1, sum);
-    auto kind = kinds.begin();
-    for (; rest > kind->weight; ++kind) rest -= kind->weight;
-    return *kind;
-}
 
 void run_steps(World& world, const Plan& plan, Outcome& outcome, bool checks) {
     const Dice dice{plan.seed};
@@ -43,7 +35,7 @@ void run_steps(World& world, const Plan& plan, Outcome& outcome, bool checks) {
         ++outcome.steps_begun;
         if (plan.omitted_steps.contains(number)) continue;
         const auto step_dice = dice.about(fmt::format("step {}", number));
-        const auto& kind = number == 0 ? kinds.front() : draw_step_kind(step_dice, kinds);
+        const auto& kind = number == 0 ? kinds.front() : step_dice.pick_by_weight("kind", kinds);
         if (!kind.run({world, step_dice, number})) continue;
         ++outcome.applied[kind.name];
         if (checks) check_node(world);
@@ -89,6 +81,7 @@ Outcome run_life(const Plan& plan) {
         check_read_log(world, Dice{plan.seed}.about("reads"));
         correct_and_delete_all(make_last_step(world, plan));
         check_node(world);
+        if (Dice{plan.seed}.chance("has an office", 50)) run_permit_life(plan, outcome);
         // Certificates would have to be withdrawn first.
         if (declared.has_certificate || !Dice{plan.seed}.chance("retires", 40)) return;
         retire_register(make_last_step(world, plan));

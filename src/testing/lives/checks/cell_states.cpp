@@ -53,6 +53,7 @@ class StateCheck {
         if (is_partial_ && !may_read_anywhere()) return check_refusal();
         if (std::ranges::count(states_ | std::views::values, CellState::unclear) > 0) return;
         check_filter();
+        if (column_.type == Type::string || column_.type == Type::text) check_search();
         check_pages();
         if (column_.is_number() || column_.type == Type::date) check_total();
         check_export();
@@ -209,6 +210,21 @@ class StateCheck {
                     loose::number_or(page, "undecided", 0) == count(CellState::erased) &&
                     loose::number_or(page, "undecided_erased", 0) == count(CellState::erased),
                 "a filter", "it finds too few empty cells, or miscounts the undecided ones");
+    }
+
+    /// Each record is searched for its own text.
+    void check_search() const {
+        for (const auto& record : model_.list_records(model_.today)) {
+            const auto state = states_.at(record.key);
+            if (state != CellState::value && state != CellState::withheld) continue;
+            const auto text = record.cell(column_.id).text;
+            const auto page = request(fmt::format("/v1/private/items?key={}&q={}", record.key,
+                                                  base::percent_encode(text)));
+            require(text.empty() ||
+                        client::number_of(page, "total") + loose::number_or(page, "undecided", 0) ==
+                            1,
+                    "a search", fmt::format("it misses {} without a word", record.key));
+        }
     }
 
     void check_pages() const {
