@@ -220,9 +220,11 @@ std::optional<LineEnd> choose_line(const Repository& repository, const Snapshots
     if (lines.empty() && number == 0) return std::nullopt;
     if (lines.empty())
         throw client::UsageError{"This place has only one line of backups. Leave out --line."};
-    std::string text = "Several copies of the node have sent backups to this place, so nothing was "
-                       "restored. The real node usually has the highest block. Choose one with "
-                       "`jotchain restore`:";
+    std::string text =
+        "Several copies of the node have sent backups to this place, so nothing was "
+        "restored. If you cannot tell which is the real one, restore each into a directory of its "
+        "own, and compare their last changes. Choose with `jotchain restore`:";
+    if (number != 0) text = "There is no line " + std::to_string(number) + ". " + text;
     for (int at = 0; const auto& line : lines)
         text += "\n  --line " + std::to_string(++at) + ": " + describe_line(repository, line);
     throw client::UsageError{text};

@@ -47,7 +47,7 @@ Restored restore_from_repository(const Repository& repository, const std::string
                                  std::string_view code, const RestorePoint& point) {
     const auto& day = point.day;
     const auto snapshots = repository.list();
-    const auto line = choose_line(repository, snapshots, day, point.line);
+    const auto line = choose_line(repository, snapshots, day, point.line.value_or(0));
     const auto chosen =
         line ? line->backup : choose_snapshot(snapshots, name_sheet(derive_password(code)), day);
     auto place = repository.place();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Restores a node from its recovery sheet, with a place or with a downloaded file.
 #pragma once
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -21,8 +22,8 @@ struct Restored {
 
 /// Which state of a place the user wants.
 struct RestorePoint {
-    std::string day = {};   // see `choose_snapshot`
-    std::int64_t line = 0;  // see `choose_line`
+    std::string day = {};                   // see `choose_snapshot`
+    std::optional<std::int64_t> line = {};  // see `choose_line`
 };
 
 /// Returns true for a place and for a file, and false for a directory of `jotchain backup`.  Throws

@@ -134,9 +134,13 @@ std::string RecordReader::write_query(const RecordSelection& selection) const {
 std::string RecordReader::note() const {
     const auto& note = note_.empty() ? missing_note_ : note_;
     if (undecided_ == 0) return note;
-    return fmt::format("{}{}{} left out, because a condition needs a value that is missing there.",
-                       note, note.empty() ? "" : " ",
-                       undecided_ == 1 ? "1 record is" : fmt::format("{} records are", undecided_));
+    return fmt::format(
+        "{}{}{} left out, because the search or a condition needs a value that is missing there.",
+        note,
+        note.empty()          ? ""
+        : note.ends_with('.') ? " "
+                              : ". ",
+        undecided_ == 1 ? "1 record is" : fmt::format("{} records are", undecided_));
 }
 
 Json RecordReader::request(NewerParameters& newer, const std::string& private_path,

@@ -43,8 +43,8 @@ function retarget({name, file, options, overwriting}: Source, target: LedgerFunc
 }
 
 /**
- * A new record gets its number from the contract, so rows that have one mean present records.  But a
- * list that fits the table can bring its own keys, and so can a first one.
+ * A new record gets its number from the contract, so rows that have one mean present records.  But the
+ * first list of a table brings its own keys.
  */
 export async function findUsualUpdate(source: Source): Promise<Source | undefined> {
   const found = findPurposes(source);
@@ -52,7 +52,7 @@ export async function findUsualUpdate(source: Source): Promise<Source | undefine
     return undefined;
   const isEmpty = async (): Promise<boolean> =>
     (await listRecords(scopeOf(source.target).name, {limit: 0, private: false})).total === 0;
-  if (found.column.key && (source.layout.value!.fits || (await isEmpty()))) return undefined;
+  if (found.column.key && (await isEmpty())) return undefined;
   return retarget(source, found.update);
 }
 

@@ -65,8 +65,9 @@ void check_restore_options(const RestoreOptions& options, bool needs_code) {
     std::ranges::replace_if(pattern, [](char one) { return one >= '0' && one <= '9'; }, '0');
     if (!pattern.empty() && (pattern != "0000-00-00" || !backup::names_repository(options.folder)))
         throw UsageError{"--day needs a place, and a date such as 2031-05-04."};
-    if (options.point.line > 0 && !backup::names_repository(options.folder))
-        throw UsageError{"--line needs a place."};
+    if (options.point.line && !backup::names_repository(options.folder))
+        throw UsageError{
+            "--line needs a destination, because a file or a directory has only one backup."};
 }
 
 backup::BackupManifest restore_folder(const RestoreOptions& options) {
@@ -173,7 +174,7 @@ void add_restore(cli::CommandLine& line) {
     command.add_text(
         "--day DATE", options.point.day,
         "take the last backup of a place up to the end of this day in UTC (default: the newest)");
-    command.add_number("--line NUMBER", options.point.line, {0, 1'000},
+    command.add_number("--line NUMBER", options.point.line, {1, 1'000},
                        "if copies of the node have sent to the place, take this one from the list "
                        "that the command shows");
     command.add_flag("--old-node-is-gone", options.is_old_node_gone,

@@ -55,7 +55,8 @@ constexpr std::array kBackupProblems{
     BackupProblemRow{BackupProblem::shared, "shared",
                      "A copy of this node writes backups to the same place, so none has expired. "
                      "It may also send mail and webhooks. Stop that copy permanently, and run "
-                     "`jotchain backups run`."},
+                     "`jotchain backups run`. That reports the copy once more if it has sent "
+                     "something since the last run."},
 };
 
 const BackupProblemRow& find_row(BackupProblem problem) {

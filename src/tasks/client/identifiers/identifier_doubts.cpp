@@ -11,6 +11,7 @@
 #include "base/loose_json.hpp"
 #include "client/identifiers/similar_keys.hpp"
 #include "client/submitting/repeated_values.hpp"
+#include "log/notes.hpp"
 #include "registers/numbers/numbering.hpp"
 #include "text/normal_form.hpp"
 
@@ -61,13 +62,15 @@ class DoubtSearch {
                     if (find_record_key(fields_, *actions_[action]) !=
                         loose::text_or_empty(doubt, "key"))
                         others.emplace(action, loose::text_or_empty(doubt, "other"));
+        std::map<std::size_t, std::string> texts;  // by action
+        for (const auto& [text, actions] : uses_)
+            for (const auto action : actions) texts[action] = text;
         std::map<std::string, std::string> first_texts;  // by what they look like
-        for (const auto& [text, actions] : uses_) {
+        for (const auto& [action, text] : texts) {
             const auto& first = first_texts.emplace(text::look_alike_key(text), text).first->second;
-            for (const auto action : actions)
-                if (others.contains(action) || first != text)
-                    doubts.push_back({action, &field_, false, text,
-                                      others.contains(action) ? others.at(action) : first});
+            if (others.contains(action) || first != text)
+                doubts.push_back({action, &field_, false, text,
+                                  others.contains(action) ? others.at(action) : first});
         }
     }
 
@@ -123,6 +126,12 @@ std::vector<IdentifierDoubt> find_identifier_doubts(const Node& node, const Argu
         search.add_look_alikes(doubts);
     }
     return doubts;
+}
+
+void warn_of_identifiers(const Node& node, const ArgumentFields& fields,
+                         const std::vector<const Json*>& actions) {
+    for (const auto& doubt : find_identifier_doubts(node, fields, actions))
+        logging::write_note("warning: " + doubt.describe());
 }
 
 }  // namespace client

@@ -24,5 +24,8 @@ struct IdentifierDoubt {
 /// cannot answer now must not delay them, so it then finds nothing else.
 std::vector<IdentifierDoubt> find_identifier_doubts(const Node& node, const ArgumentFields& fields,
                                                     const std::vector<const base::Json*>& actions);
+/// Writes each of them as a note.
+void warn_of_identifiers(const Node& node, const ArgumentFields& fields,
+                         const std::vector<const base::Json*>& actions);
 
 }  // namespace client

@@ -104,8 +104,7 @@ void prepare_typed_actions(const Node& node, std::vector<Json>& actions) {
     }
     for (const auto& [name, possible] : keys) {
         warn_of_look_alike_keys(node, functions.at(name), possible);
-        for (const auto& doubt : find_identifier_doubts(node, functions.at(name), valid.at(name)))
-            logging::write_note("warning: " + doubt.describe());
+        warn_of_identifiers(node, functions.at(name), valid.at(name));
     }
 }
 

@@ -4,6 +4,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <functional>
+#include <optional>
 #include <ranges>
 #include <string>
 #include <vector>
@@ -12,6 +14,7 @@
 #include "client/submitting/typed_actions.hpp"
 #include "log/notes.hpp"
 #include "tables/import.hpp"
+#include "tables/registers/typed_action.hpp"
 #include "test_node/test_node.hpp"
 
 namespace tables {
@@ -21,6 +24,15 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 
 namespace {
+
+std::string collect_notes(const std::function<void()>& task) {
+    static std::string notes;
+    notes.clear();
+    logging::set_note_handler([](std::string_view note) { notes += note; });
+    task();
+    logging::set_note_handler(nullptr);
+    return notes;
+}
 
 /// The invoices have the keys 1 to 150, and the numbers 101 to 250.
 struct Identifiers : testing::Test {
@@ -66,13 +78,8 @@ collection letters { key no: number; mark?: number "{year}-{000}" unique; create
         return codes;
     }
     [[nodiscard]] std::string warn_of(const std::string& action) const {
-        static std::string notes;
-        notes.clear();
-        logging::set_note_handler([](std::string_view note) { notes += note; });
         std::vector<Json> actions(1, base::parse_json(action).value());
-        client::prepare_typed_actions(clerk.node, actions);
-        logging::set_note_handler(nullptr);
-        return notes;
+        return collect_notes([&] { client::prepare_typed_actions(clerk.node, actions); });
     }
     [[nodiscard]] std::string ask(const std::string& table, const std::string& body) const {
         const auto reply =
@@ -89,7 +96,7 @@ TEST_F(Identifiers, a_column_of_references_has_one_meaning) {
     add_invoices();
     EXPECT_THAT(pay("105 220 230 240 7"), ElementsAre("5", "120", "130", "140", "unknown_unique"));
     EXPECT_THAT(pay("105 1 2 3"), ElementsAre("105", "1", "2", "3"));
-    for (const char* cells : {"105", "105 110 15", "5 220"})
+    for (const char* cells : {"105", "105 110 15", "5 220", "101 11"})
         EXPECT_THAT([&] { return pay(cells); },
                     testing::ThrowsMessage<ImportError>(HasSubstr("--find-by invoice=serial")));
     EXPECT_THAT(pay("105 15", "invoice=serial"), ElementsAre("5", "unknown_unique"));
@@ -143,8 +150,20 @@ TEST_F(Identifiers, a_look_alike_in_a_unique_column_gets_a_warning) {
                       R"("record":{"no":1,"email":"Ina.Test@example.org"}})"),
               "");
     EXPECT_THAT(
-        list_warnings("members", "no,email\n2,\u0456na.test@example.org\n3,A@b.org\n4,a@b.org\n"),
+        list_warnings("members", "no,email\n2,\u0456na.test@example.org\n3,a@b.org\n4,A@b.org\n"),
         ElementsAre("similar_value", "", "similar_value"));
+}
+
+TEST_F(Identifiers, a_change_of_single_fields_gets_these_warnings_too) {
+    add_invoices();
+    const auto notes = collect_notes([&] {
+        std::optional<PartialUpdate> update;
+        client::FileArguments files{false};
+        const auto given = read_named_action(clerk.node, "update_invoice", {"no=1", "serial=950"},
+                                             false, update, files);
+        complete_update(clerk.node, clerk.key, update.value(), given, false);
+    });
+    EXPECT_THAT(notes, HasSubstr("would be 251"));
 }
 
 TEST_F(Identifiers, typed_keys_continue_after_those_of_deleted_records) {

@@ -5,6 +5,7 @@
 #include "client/argument_fields.hpp"
 #include "client/errors.hpp"
 #include "client/files/file_arguments.hpp"
+#include "client/identifiers/identifier_doubts.hpp"
 #include "client/normal_texts.hpp"
 #include "client/organisations/party_names.hpp"
 #include "client/records.hpp"
@@ -131,7 +132,9 @@ Json complete_update(const Node& node, jose::Signer& signer, const PartialUpdate
     if (!records.contains(key))
         throw RefusedError{"There is no record " + base::quote_json(key) + " in " + collection +
                            ". `jotchain state " + collection + "` lists its records."};
-    return complete_update(update, records.at(key), given);
+    auto action = complete_update(update, records.at(key), given);
+    client::warn_of_identifiers(node, update.fields, {&given});
+    return action;
 }
 
 Json complete_update(const PartialUpdate& update, const ListedRecord& record, const Json& given) {

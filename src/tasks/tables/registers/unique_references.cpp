@@ -61,9 +61,9 @@ class ReferenceColumn {
         return column.is_unique && column.type.target.empty();
     }
 
-    /// A few typing errors must not decide, so half as many records are enough for a doubt.
+    /// Typing errors must not decide, so a doubt needs only half as many records, or one less.
     static bool is_rival(const Meaning& other, const Meaning& best) {
-        return other.keys.size() * 2 > best.keys.size() &&
+        return other.keys.size() + std::max<std::size_t>(other.keys.size(), 2) > best.keys.size() &&
                !std::ranges::includes(best.keys, other.keys);
     }
 
