@@ -72,7 +72,8 @@ def test_a_test_affects_only_itself():
 
 
 def test_a_helper_affects_those_that_use_it_through_others():
-    assert "backups_continuous" in choose("tests/support/restic_keys.py")  # through lone_server.py
+    affected = changes.find_affected_tests(["tests/support/restic_keys.py"], TESTS)
+    assert "backups_copied" in {test.name for test in affected}  # through lone_server.py
     assert "store_power_cut" in choose("tests/support/shims/record_writes.c")
 
 

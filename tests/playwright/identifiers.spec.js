@@ -67,7 +67,7 @@ const STEPS = {
   },
 
   async "a bank file pays a bill, and keeps its amount"({office, node}) {
-    const file = "No,Amount,Paid,Bank\nINV-1010,40.00,2025-03-17,x\nINV-1011,5.00,2025-03-17,x\n";
+    const file = "No,Amount,Paid\nINV-1010,40.00,2025-03-17\nINV-1011,5.00,2025-03-17\n";
     await chooseFile({office, node}, "Bills", file);
     await expect(office.getByLabel("Changes of the records that have the same No")).toBeChecked();
     await expect(office.getByText("would replace stored values: Amount.")).toBeVisible();
@@ -131,9 +131,9 @@ const STEPS = {
   },
 
   async "a button names those who would read a copied value"({office}) {
-    await defineButton(office, "donors", {name: "Copy", set: {Motto: "IBAN"}});
+    await defineButton(office, "donors", {name: "Copy", set: {Motto: "Iban"}});
     await click(office, "Save");
-    const warning = office.getByText(/IBAN. goes into .*Motto.*anybody, once the view .Thanks/);
+    const warning = office.getByText(/Iban. goes into .*Motto.*anybody, once the view .Thanks/);
     await expect(warning).toBeVisible();
     await checkAccessibility(office, "button_readers");
     await saveButton(office);

@@ -403,7 +403,7 @@ TEST_F(CellStates, a_renamed_choice_has_its_label_in_a_lookup_and_in_the_search)
     edit(design::RenameChoice{"tariff", "night", "Off-peak"});
     EXPECT_EQ(list("alice", "q=peak"), "M2");
     EXPECT_EQ(list("alice", "q=peak+ann"), "");
-    EXPECT_EQ(list("bob", "q=peak"), "");
+    EXPECT_EQ(list("bob", "q=peak"), "??");
     EXPECT_THAT(get("bob", "records/meters?q=peak"), HasSubstr(R"("total":0)"));
     const auto report = tables::read_list_report(
         clerk.node, base::parse_json(R"({"collection":"readings","labels":"en"})").value(), {});

@@ -88,7 +88,7 @@ export function useNextVersion(
   const named = edits.flatMap((edit) => ("roles" in edit ? edit.roles! : []));
   const isUpgrade = edits.some(({verb}) => verb === "upgrade_template");
   const node = listGuardedTables(compiled)
-    .filter(({ballots}) => isUpgrade || ballots)
+    .filter((table) => isUpgrade || table.secret_choices)
     .map(({name}) => `reads_${name}`);
   const roles = {
     node,

@@ -24,13 +24,17 @@ const guessAnswers = ({layout}: Source): Options =>
       .map(({option, choices}) => [option.replace("-", "_"), choices.at(0)?.value]),
   );
 
+/** Checks the file as a list of changes. */
+export async function checkChanges(source: Source, action: string): Promise<CheckedRow[]> {
+  const options = {...source.options, ...guessAnswers(source), check: true, allow_revert: true};
+  const preview = requestPreview({action, file: source.file, options, signal: source.signal});
+  return (await staySignedIn(preview)).rows;
+}
+
 /** Leaves out each column that would replace a stored value.  The user can choose it again. */
 export async function leaveOutOverwriting(source: Source): Promise<void> {
   if (source.error.value || !isListOfChanges(source)) return;
-  const options = {...source.options, ...guessAnswers(source), check: true, allow_revert: true};
-  const {rows} = await staySignedIn(
-    requestPreview({action: source.target.name, file: source.file, options, signal: source.signal}),
-  );
+  const rows = await checkChanges(source, source.target.name);
   const members = new Set(rows.flatMap(listReplaced));
   source.overwriting = [...members].flatMap((member) => source.findColumns(`record.${member}`));
   for (const column of source.overwriting) source.assign(column, "", false);

@@ -12,7 +12,7 @@ import {listRecords} from "../state/records";
 import {t} from "../texts";
 import {formatList} from "../texts/format";
 import {Note} from "../ui/basics";
-import {isOwnExport, leaveOutOverwriting} from "./overwriting";
+import {checkChanges, isOwnExport, leaveOutOverwriting} from "./overwriting";
 import {QuestionField, nameColumn} from "./questions";
 import {describeFailure} from "./remarks";
 import {Source} from "./source";
@@ -44,7 +44,7 @@ function retarget({name, file, options, overwriting}: Source, target: LedgerFunc
 
 /**
  * A new record gets its number from the contract, so rows that have one mean present records.  But the
- * first list of a table brings its own keys.
+ * first list of a table brings its own keys, and so does one that fits it and has only new ones.
  */
 export async function findUsualUpdate(source: Source): Promise<Source | undefined> {
   const found = findPurposes(source);
@@ -52,7 +52,10 @@ export async function findUsualUpdate(source: Source): Promise<Source | undefine
     return undefined;
   const isEmpty = async (): Promise<boolean> =>
     (await listRecords(scopeOf(source.target).name, {limit: 0, private: false})).total === 0;
-  if (found.column.key && (await isEmpty())) return undefined;
+  const isNew = async (): Promise<boolean> =>
+    source.layout.value!.fits &&
+    (await checkChanges(source, found.update.name)).every(({fault}) => fault?.code === "no_record");
+  if (found.column.key && ((await isEmpty()) || (await isNew()))) return undefined;
   return retarget(source, found.update);
 }
 

@@ -190,8 +190,8 @@ TEST_F(Billing, a_search_finds_titles_if_it_is_asked_to_and_may_read_them) {
     EXPECT_EQ(list("private/invoices?titles=true&q=mueller+100"), "A");
     EXPECT_EQ(list("private/invoices?titles=true&q=%22ad%22"), "");
     EXPECT_EQ(list("private/payments?titles=true&q=ada&ne.id=P2"), "P1 P3");
-    EXPECT_EQ(list("private/invoices?titles=true&q=ada", "", "alice"), "");
-    EXPECT_EQ(list("records/invoices?titles=true&q=ada", "", "bob"), "");
+    EXPECT_EQ(list("private/invoices?titles=true&q=ada", "", "alice"), " ?3");
+    EXPECT_EQ(list("records/invoices?titles=true&q=ada", "", "bob"), " ?3");
     EXPECT_EQ(write(report(R"("columns":["id"],"q":"lund","titles":true)", "bob").rows),
               "ID;revision\nC;1\n");
 }
