@@ -168,12 +168,15 @@ admin.click("Save")
 wait_for_roles(WEN.id, "registrar", "teacher")
 admin.click("Awaiting approval")
 admin.see("Your approval is counted. 1 approval is missing.")
+REMEMBERED = {"wallet-name": IVO.name, "wallet-file": IVO.wallet_file.read_text().strip()}
 other = Page(browser, second, "#approvals")
 other.click("Change what Wen Tanaka may do")
 other.see("Only admins can approve: Ivo Petrov.")
+other.run(f"Object.assign(localStorage, {json.dumps(REMEMBERED)})")  # as release 0.7.0 has left it
+other.reload()
 other.go("#sign-in")
-other.click("Remember the locked file")
-other.sign_in(IVO)
+other.fill("Passphrase", PASSPHRASE)
+other.key("Enter", 13)
 other.see("Gets Reads “Students”")
 other.see("Only your approval is missing.")
 other.check_accessibility("change")
@@ -249,8 +252,7 @@ other.click("Deutsch")
 other.see("Darstellung")
 other.reload()
 other.see("Anmelden", "main")
-assert other.run("({...localStorage})") == {"idle-minutes": "60", "theme": "dark", "language": "de",
-                                            "wallet-name": IVO.name, "wallet-file": IVO.wallet_file.read_text().strip()}
+assert other.run("({...localStorage})") == {"idle-minutes": "60", "theme": "dark", "language": "de"} | REMEMBERED
 assert other.run("getComputedStyle(document.body).colorScheme") == "dark"
 other.click("English")
 other.click("Sign in")

@@ -148,6 +148,19 @@ export interface components {
             /** @description The number of its blocks after `fork`. */
             blocks: number;
         };
+        /** @description It has either `secret` or `ticket`. */
+        SecretToKeep: {
+            secret?: string;
+            ticket?: string;
+            /** @description How long from now the node keeps it. */
+            seconds: number;
+        };
+        SecretTicket: {
+            ticket: string;
+        };
+        KeptSecret: {
+            secret: string;
+        };
         BrowserCode: {
             code: string;
         };
@@ -3402,6 +3415,9 @@ export type BlockList = components['schemas']['BlockList'];
 export type BlockReference = components['schemas']['BlockReference'];
 export type BlockSummary = components['schemas']['BlockSummary'];
 export type Branch = components['schemas']['Branch'];
+export type SecretToKeep = components['schemas']['SecretToKeep'];
+export type SecretTicket = components['schemas']['SecretTicket'];
+export type KeptSecret = components['schemas']['KeptSecret'];
 export type BrowserCode = components['schemas']['BrowserCode'];
 export type BrowserPoll = components['schemas']['BrowserPoll'];
 export type BrowserPollRequest = components['schemas']['BrowserPollRequest'];

@@ -38,6 +38,7 @@ def use_browser_session():
     post("/v1/browser/poll", {"id": session["id"], "number": 1, "result": {"refusal": "No."}}, command)
     call(node, "/v1/browser/request", page)
     call(node, "/v1/sessions", command)
+    post("/v1/login/resume", post("/v1/login/keep", {"secret": "s", "seconds": 60}, command))
     post("/v1/logout", {}, command)
 
 
@@ -49,6 +50,7 @@ use_browser_session()
 node.get(f"/v1/applied?id={transaction}")
 post("/v1/batches", {"transactions": [sign(1, COURSE)]})
 post("/v1/dry-run", {"wallet": alice.id, "each": True, "actions": [json.loads(course(2)), COURSE, {"action": "none"}]})
+assert call(node, "/v1/identifiers/courses", body={"column": "id", "count": 1})[0] == 200
 post("/v1/protocol-check", {"actions": [{"action": "set_params", "after": 64, "changes": {"miner_spacing": 2}}]})
 join_code = post("/v1/join-requests", Wallet("bob").wallet_token(aud=node.network))["code"]
 whole = post("/v1/organisation-requests", {

@@ -37,10 +37,16 @@ export const PassphraseFields = ({error}: {error?: FieldError}) => <>
 </>;
 
 /** Lets the user confirm a sign-off with the passphrase of this file. */
-export function noteWalletFile(wallet: Wallet, file: string): Wallet {
+function noteWalletFile(wallet: Wallet, file: string): Wallet {
   reopeners.set(wallet, {needsPassphrase: true, open: (again) => openWallet(file, again)});
   return wallet;
 }
+
+/** The passphrase is needed for a copy of the file. */
+export type OpenedFile = {wallet: Wallet; file: string; passphrase: string};
+
+export const openFile = async (file: string, passphrase: string): Promise<OpenedFile> =>
+  ({wallet: noteWalletFile(await openWallet(file, passphrase), file), file, passphrase});
 
 /** Makes a wallet and downloads its file.  `save` downloads the file again.  Without `bits`, it asks
  * the node, because the limit may have changed since the page was opened. */
@@ -50,5 +56,5 @@ export async function createWalletFile(owner: string, passphrase: string, bits?:
   const fileName = `${owner.toLowerCase().replaceAll(" ", "-")}.jwe`;
   const save = () => downloadFile(fileName, file);
   save();
-  return {wallet: noteWalletFile(wallet, file), fileName, save};
+  return {wallet: noteWalletFile(wallet, file), file, fileName, save};
 }

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // The parts of the sign-in page and of the settings that concern passkeys.
-import type {Wallet} from "jotchain";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {t} from "../texts";
@@ -8,6 +7,7 @@ import "../texts/en_account";
 import {Button, Icon, Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {explainFailure} from "./failures";
+import type {OpenedFile} from "./new_wallet";
 import {
   type KeptWallet,
   PasskeyError,
@@ -75,15 +75,15 @@ export async function offerPasskey(owner: Owner, text: string, passphrase: strin
 }
 
 /** A button for each wallet that this browser keeps. */
-export function PasskeyButtons({onOpen}: {onOpen: (wallet: Wallet) => Promise<unknown>}) {
+export function PasskeyButtons({onOpen}: {onOpen: (opened: OpenedFile) => Promise<unknown>}) {
   const [state, setState] = useState<{isBusy?: true; failure?: string}>({});
   async function open(kept: KeptWallet) {
     if (state.isBusy) return;
     setState({isBusy: true});
-    const wallet = await openKeptWallet(kept).catch(() => undefined);
+    const opened = await openKeptWallet(kept).catch(() => undefined);
     setState({
-      failure: wallet
-        ? await onOpen(wallet).then(() => "", explainFailure)
+      failure: opened
+        ? await onOpen(opened).then(() => "", explainFailure)
         : t.account.passkeyFails,
     });
   }

@@ -112,8 +112,11 @@ export async function keepWallet(
 
 /** Throws PasskeyError, and the errors of `openWallet`. */
 export async function openKeptWallet({credential, file}: KeptWallet) {
-  const open = async () => openWallet(file, await requestSecret(credential));
-  const wallet = await open();
-  reopeners.set(wallet, {needsPassphrase: false, open});
-  return wallet;
+  async function open() {
+    const passphrase = await requestSecret(credential);
+    return {wallet: await openWallet(file, passphrase), file, passphrase};
+  }
+  const opened = await open();
+  reopeners.set(opened.wallet, {needsPassphrase: false, open});
+  return opened;
 }

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Begins and ends sessions.  A key is only in the memory of this tab, so a reload forgets it.
-// sign_on_session.tsx has the sessions for which the node holds the key.
+// own_session.tsx and sign_on_session.tsx have the sessions that all tabs share.
 import {signal} from "@preact/signals";
 import {ApiError} from "jotchain/errors";
 import type {Wallet} from "jotchain/wallet";
 import type {Signer} from "jotchain/types";
 import {linkTo, route} from "../state/router";
-import {client, isInTerminal, nodeAddress, terminalToken, walletId} from "../state/session";
+import {client, nodeAddress, terminalToken, walletId} from "../state/session";
 import {watchIdleTime} from "./idle";
 
 /** Why the sign-in page is shown. */
@@ -14,10 +14,10 @@ export const notice = signal<"idle" | "ended" | "linkUsed" | "signOutFirst" | un
 /** An open wallet whose key the network does not know yet. */
 export const applicant = signal<Wallet | undefined>(undefined);
 
-const TERMINAL_CHECK_MS = 5000;
-
 /** The name under which the browser keeps a session of single sign-on. */
 export const SIGN_ON_KEY = `sign-on ${nodeAddress}`;
+/** The same for a session on a person's own computer. */
+export const OWN_SESSION_KEY = `own ${nodeAddress}`;
 /** The page that follows a sign-in. */
 export const returnAddress = signal("#home");
 /** The link of an organisation or a record that was opened.  A sign-in leads back to it. */
@@ -42,17 +42,9 @@ export function signOut(reason?: "idle") {
 }
 
 /** Uses the link of `jotchain login --browser`, and removes its code from the address. */
-/** The first page does not load the code that signs. */
-const makeTerminalSigner = async (secret: {code: string} | {token: string}) =>
-  new (await import("jotchain/terminal_signer")).TerminalSigner(secret);
-
-async function signInWithCode(code: string) {
+function signInWithCode(code: string) {
   location.replace("#sign-in");
-  // Otherwise another member's link could send what the user types to that member's terminal.
-  if (walletId.peek()) return void (notice.value = "signOutFirst");
-  await import("jotchain/saved_text")
-    .then(({unwrapToken}) => makeTerminalSigner({code: unwrapToken(code)})).then(signIn)
-    .catch((error) => notice.value = error instanceof ApiError ? "linkUsed" : "ended");
+  import("./terminal_session").then((one) => one.signInWithCode(code), () => notice.value = "ended");
 }
 
 function followAddress([page, ...args]: string[]) {
@@ -73,24 +65,23 @@ function showSignInAfterSessions() {
   });
 }
 
-/** No event says that the command has ended, but the next request ends the session. */
-function checkTerminal() {
-  if (walletId.value && isInTerminal()) client.request("/v1/sessions").catch(() => {});
-}
-
 /** Call this once, before the first request. */
 export async function startSessions() {
   const token = terminalToken.read();
   if (token)
-    await makeTerminalSigner({token}).then((signer) => client.signIn(signer)).catch(() => {});
+    await import("./terminal_session").then((one) => one.resumeTerminal(token)).catch(() => {});
   else if (localStorage[SIGN_ON_KEY] || location.search.includes("state="))
     await import("./sign_on_session").then(({startSignOn}) => startSignOn(), () => {});
+  else if (localStorage[OWN_SESSION_KEY])
+    await import("./own_session").then((one) => one.resumeOwnSession(), () => {});
   showSignInAfterSessions();
-  setInterval(checkTerminal, TERMINAL_CHECK_MS);
   watchIdleTime(() => {
     applicant.value = undefined;
     // A session that all tabs share has its own clock.
     if (walletId.value && !client.signer?.logOut) signOut("idle");
+  }, undefined, () => {
+    if (walletId.value && !("isLocked" in client.signer!))
+      import("./idle_warning").then((one) => one.showIdleWarning(), () => {});
   });
 }
 

@@ -3,11 +3,14 @@ import {describeDuties, describeReading} from "../members/roles";
 import {waitUntil} from "../state/changes";
 import {notify, offlineSince} from "../state/events";
 import {isOutside, labelLanguage, me} from "../state/network";
+import {client} from "../state/session";
 import {LANGUAGES, chooseLanguage, language, t} from "../texts";
 import "../texts/en_account";
 import {Button, Facts, Heading, downloadFile} from "../ui/basics";
 import {Affiliation} from "../widgets/values";
 import {DailyMail} from "./daily_mail";
+import {LockableWallet} from "./lockable_wallet";
+import {setTabApart} from "./own_session";
 import {KeptWallets} from "./passkey_views";
 import {forgetFile, idleMinutes, rememberedFile, rememberedName, theme} from "./preferences";
 import {signOut} from "./session";
@@ -42,6 +45,8 @@ function OwnWallet() {
       [t.members.mayRead, describeReading(roles)], [t.labels.id, <code>{id}</code>]]}/>
     <div class="buttons">
       <Button icon="lock" onClick={() => signOut()}>{t.account.signOut}</Button>
+      {client.signer instanceof LockableWallet &&
+        <Button onClick={setTabApart}>{t.account.otherWallet}</Button>}
     </div>
   </>;
 }

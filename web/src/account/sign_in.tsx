@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-import {InputError, type Wallet, WrongPassphraseError, openWallet, unwrapToken} from "jotchain";
+import {InputError, type Wallet, WrongPassphraseError, unwrapToken} from "jotchain";
 import {WALLET_BYTES_MAX} from "jotchain/wallet_file";
+import {useState} from "preact/hooks";
 import {findOwner} from "../members/common";
 import {isOutside, nameOf, welcome} from "../state/network";
 import {navigate} from "../state/router";
@@ -13,17 +14,19 @@ import {Button, Icon, Note} from "../ui/basics";
 import {listAdmins} from "../widgets/values";
 import {Card, CardForm, Input} from "./card";
 import {FieldError, readBlockTime} from "./failures";
-import {noteWalletFile} from "./new_wallet";
+import {type OpenedFile, openFile} from "./new_wallet";
+import {OwnComputerChoice, ownComputer} from "./own_files";
+import {isApart, signInForAllTabs} from "./own_session";
 import {PasskeyButtons, PasskeyChoice, offerPasskey} from "./passkey_views";
 import {keptWallets} from "./passkeys";
-import {forgetFile, rememberFile, rememberedFile, rememberedName} from "./preferences";
+import {forgetFile, rememberedFile, rememberedName} from "./preferences";
 import {applicant, linkToJoin, notice, signIn, signOut, trySignIn} from "./session";
 import {SignOnPart} from "./sign_on_parts";
 
-function refuseFile(error: unknown): never {
+function refuseFile(error: unknown, isRemembered: boolean): never {
   if (error instanceof WrongPassphraseError)
     throw new FieldError("passphrase", t.account.wrongPassphrase);
-  forgetFile();
+  if (isRemembered) forgetFile();
   throw new FieldError("file", error instanceof InputError ? t.account.inHsm : t.account.noWallet);
 }
 
@@ -43,9 +46,11 @@ async function signInOrExplain(wallet: Wallet) {
 }
 
 /** Leads a wallet that the network does not know to the request to join, and returns false then. */
-async function signInOrApply(wallet: Wallet) {
-  if (await signInOrExplain(wallet)) return true;
-  applicant.value = wallet;
+async function signInOrApply(opened: OpenedFile, isOwn: boolean) {
+  if (!isOwn && !isApart()) ownComputer.value = "";
+  if (await (isOwn ? signInForAllTabs(opened, signInOrExplain) : signInOrExplain(opened.wallet)))
+    return true;
+  applicant.value = opened.wallet;
   navigate(linkToJoin());
   return false;
 }
@@ -56,10 +61,9 @@ async function submit(data: FormData) {
   if (file && file.size > WALLET_BYTES_MAX) throw new FieldError("file", t.account.tooLarge);
   const text = file ? unwrapToken(new Uint8Array(await file.arrayBuffer())) : rememberedFile.value;
   const passphrase = String(data.get("passphrase"));
-  const wallet = await openWallet(text, passphrase).catch(refuseFile);
-  if (!await signInOrApply(noteWalletFile(wallet, text))) return;
+  const opened = await openFile(text, passphrase).catch((error) => refuseFile(error, !file));
+  if (!await signInOrApply(opened, data.has("own"))) return;
   const login = client.login!;
-  if (data.has("remember")) rememberFile(text, login.name);
   // The next page must come first, because it closes all dialogs.
   if (data.has("passkey")) setTimeout(() => offerPasskey(login, text, passphrase));
 }
@@ -71,6 +75,7 @@ const RememberedWallet = () => <ul class="todo"><li>
 </li></ul>;
 
 export function SignInPage() {
+  const [isOwn, setOwn] = useState(!!ownComputer.value && !isApart());
   const warning = notice.value &&
     <div role="alert"><Note kind="warn" title={t.account.notices[notice.value]}/></div>;
   if (walletId.value) return <Card title={t.account.signedInAs(nameOf(walletId.value))}>
@@ -78,21 +83,19 @@ export function SignInPage() {
     <Button class="main" href="#home">{t.account.toOffice}</Button>
     <Button icon="lock" onClick={() => signOut()}>{t.account.signOut}</Button>
   </Card>;
-  const isRemembered = !!rememberedFile.value;
+  const isRemembered = !!rememberedFile.value && !isApart();
   const hasSignOn = !!welcome.value?.sign_on;
   return <Card title={hasSignOn ? t.common.signIn : t.account.openWallet}>
     {warning || (isOutside.value && <p>{t.closed.onlyMembers}</p>)}
     <SignOnPart name="SignOnButton"/>
-    <PasskeyButtons onOpen={signInOrApply}/>
+    <PasskeyButtons onOpen={(opened) => signInOrApply(opened, isOwn)}/>
     {(hasSignOn || keptWallets.value.length > 0) && <p class="under">{t.account.orFile}</p>}
     <CardForm action={t.common.signIn} isMinor={hasSignOn} onSubmit={submit}>{(error) => <>
       {isRemembered ? <RememberedWallet/>
         : <Input name="file" type="file" label={t.account.file} error={error}/>}
       <Input name="passphrase" type="password" autocomplete="current-password"
         label={t.account.passphrase} error={error}/>
-      {!isRemembered && <label class="tickbox">
-        <input type="checkbox" name="remember"/>{t.account.remember}
-      </label>}
+      <OwnComputerChoice isTicked={isOwn} onChange={setOwn}/>
       <PasskeyChoice/>
     </>}</CardForm>
     <p class="under">{t.account.staysHere} <code>jotchain login --browser</code></p>

@@ -16,14 +16,14 @@ import {client, reopeners, walletId} from "../state/session";
 import {chooseLanguage, t} from "../texts";
 import "../texts/en_sign_on";
 import {watchIdleTime} from "./idle";
-import {createPreference, idleMinutes} from "./preferences";
+import {createPreference} from "./preferences";
 import {SIGN_ON_KEY, notice, returnAddress, signIn, signOut} from "./session";
+import {SharedClock} from "./shared_clock";
 import {ForeignReturnError, nameProvider, reasonOf, throwExplained} from "./sign_on_failures";
 import {showInterruption} from "./sign_on_interruption";
 import {WindowNote, handOver, logInInWindow, readState} from "./sign_on_window";
 
-const USE_KEY = `${SIGN_ON_KEY} used`;
-const USE_INTERVAL_MS = 1000;
+const clock = new SharedClock(`${SIGN_ON_KEY} used`);
 const BLOCK_POLL_SECONDS = 0.5;
 const POLL_SECONDS = 3;
 
@@ -90,7 +90,7 @@ class TabSigner extends SignOnSigner {
 
   logOut(own: Client): Promise<void> {
     storedSession.value = "";
-    localStorage.setItem(USE_KEY, "0");
+    clock.stop();
     showInterruption((obstacle.value = undefined));
     return super.logOut(own);
   }
@@ -123,19 +123,14 @@ export function leave(reason?: "idle"): void {
 /** A tab in which a wallet file is open has no part in the session. */
 const isInSession = (): boolean =>
   client.signer ? client.signer instanceof TabSigner : !!storedSession.value;
-const readLastUse = (): number => Number(localStorage.getItem(USE_KEY));
-const storeUse = (): void => localStorage.setItem(USE_KEY, String(Date.now()));
-/** The clock can be set back. */
-const measureIdleMs = (): number => Math.abs(Date.now() - readLastUse());
 
 function leaveIfIdle(): void {
-  if (isInSession() && measureIdleMs() >= 60_000 * Number(idleMinutes.value))
-    leave(readLastUse() === 0 ? undefined : "idle");
+  if (isInSession() && clock.remainingMs <= 0) leave(clock.lastUse ? "idle" : undefined);
 }
 
 function noteUse(): void {
   leaveIfIdle();
-  if (isInSession() && measureIdleMs() > USE_INTERVAL_MS) storeUse();
+  if (isInSession()) clock.noteUse();
 }
 
 const isOnSignInPage = (): boolean => location.hash === "#sign-in";
@@ -161,7 +156,7 @@ async function connect(): Promise<void> {
 }
 
 function storeSession(session: string): void {
-  storeUse();
+  clock.noteUse();
   storedSession.value = session;
 }
 
@@ -174,7 +169,7 @@ async function signInAgain(): Promise<void> {
 
 async function finish(returned: SignOnReturn): Promise<void> {
   // The provider now knows somebody, even if the node refuses that account.
-  if (!localStorage.getItem(USE_KEY)) localStorage.setItem(USE_KEY, "0");
+  if (clock.lastUse === undefined) clock.stop();
   storeSession((await finishSignOn(client, returned)).session);
 }
 
@@ -182,7 +177,7 @@ async function finish(returned: SignOnReturn): Promise<void> {
 export async function signOn(): Promise<void> {
   obstacle.value = notice.value = undefined;
   if (hasUnsentChanges.value) return finish(await logInInWindow()).then(connect);
-  const attempt = await beginSignOn(client, {fresh: !!localStorage.getItem(USE_KEY)});
+  const attempt = await beginSignOn(client, {fresh: clock.lastUse !== undefined});
   sessionStorage.setItem(SIGN_ON_KEY, JSON.stringify({attempt, page: returnAddress.value}));
   location.assign(attempt.url);
 }

@@ -75,7 +75,7 @@ async function createNetwork({person, template, ...choices}: Plan, offer: Offer)
   const addresses = await callSetup({...choices, token, template: template.name}).catch(
     explainRefusal,
   );
-  if (offer.public) await enterOffice(person.wallet);
+  if (offer.public) await enterOffice(person);
   else linkToOffice(addresses, t.setup.created);
 }
 

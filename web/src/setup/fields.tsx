@@ -2,6 +2,7 @@
 // The parts that both forms have.
 import type {ComponentChildren as Children, JSX} from "preact";
 import {useLayoutEffect, useRef} from "preact/hooks";
+import {useState} from "preact/hooks";
 import {Card, CardForm, Input} from "../account/card";
 import {FieldError} from "../account/failures";
 import {
@@ -11,13 +12,17 @@ import {
   readName,
   readPassphrase,
 } from "../account/new_wallet";
+import {OwnComputerChoice} from "../account/own_files";
 import {isOrganisationId} from "../members/common";
 import {t} from "../texts";
 import {isValidName} from "../texts/names";
 import {Button, Facts, Note} from "../ui/basics";
 
 export type Organisation = {id: string; name: string};
-export type Person = Awaited<ReturnType<typeof createWalletFile>> & {name: string};
+export type Person = Awaited<ReturnType<typeof createWalletFile>> & {
+  name: string;
+  ownPassphrase?: string;
+};
 type ErrorProps = {error?: FieldError};
 
 export function readLabel(data: FormData, field: string): string {
@@ -68,18 +73,23 @@ export function readOrganisation(data: FormData): Organisation {
   return {id, name};
 }
 
-export const PersonFields = ({error}: ErrorProps): JSX.Element => (
-  <fieldset>
-    <legend>{t.account.yourWallet}</legend>
-    <p class="hint field">{t.account.makeIntro}</p>
-    <NameField error={error} />
-    <PassphraseFields error={error} />
-  </fieldset>
-);
+export function PersonFields({error}: ErrorProps): JSX.Element {
+  const [isOwn, setOwn] = useState(true);
+  return (
+    <fieldset>
+      <legend>{t.account.yourWallet}</legend>
+      <p class="hint field">{t.account.makeIntro}</p>
+      <NameField error={error} />
+      <PassphraseFields error={error} />
+      <OwnComputerChoice isTicked={isOwn} onChange={setOwn} />
+    </fieldset>
+  );
+}
 
 export async function makePerson(data: FormData, keyBits: number): Promise<Person> {
-  const name = readName(data);
-  return {name, ...(await createWalletFile(name, readPassphrase(data), keyBits))};
+  const [name, passphrase] = [readName(data), readPassphrase(data)];
+  const ownPassphrase = data.has("own") ? passphrase : undefined;
+  return {name, ownPassphrase, ...(await createWalletFile(name, passphrase, keyBits))};
 }
 
 export type ConfirmProps = {

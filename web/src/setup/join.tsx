@@ -33,7 +33,7 @@ const manager = signal<Person | undefined>(undefined);
 
 /** If this fails or the tab is closed, Home offers the same. */
 async function finishAsManager(node: string): Promise<void> {
-  await enterOffice(manager.value?.wallet);
+  await enterOffice(manager.value);
   manager.value = undefined;
   await waitUntil(() => isLoaded.value && findNodeRequest());
   await addOwnNode(findNodeRequest()!, node).catch(console.warn);

@@ -6,6 +6,8 @@ import type {Wallet} from "jotchain/wallet";
 import type {ComponentChildren as Children, JSX} from "preact";
 import {Card} from "../account/card";
 import {Invitation} from "../members/common";
+import {signInForAllTabs} from "../account/own_session";
+import type {Person} from "./fields";
 import {client} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_account";
@@ -68,20 +70,23 @@ export function explainRefusal(error: unknown): never {
 }
 
 /** A node that has just joined may still lack the block that registers the wallet. */
-async function signInWhenKnown(wallet: Wallet, attempts: number): Promise<void> {
+async function signInWhenKnown(wallet: Wallet, attempts: number): Promise<boolean> {
   try {
-    await client.signIn(wallet);
+    return !!(await client.signIn(wallet));
   } catch (error) {
     const mayPass =
       isTemporary(error) || (error instanceof ApiError && error.code === "unknown_wallet");
-    if (mayPass && attempts > 1) await pause().then(() => signInWhenKnown(wallet, attempts - 1));
+    return mayPass && attempts > 1 && pause().then(() => signInWhenKnown(wallet, attempts - 1));
   }
 }
 
 /** Continues as the application, because a reload would forget the key. */
-export async function enterOffice(wallet?: Wallet): Promise<void> {
+export async function enterOffice(person?: Person): Promise<void> {
   hasEnded.value = true;
-  if (wallet) await signInWhenKnown(wallet, SIGN_IN_ATTEMPTS);
+  const signIn = (wallet: Wallet): Promise<boolean> => signInWhenKnown(wallet, SIGN_IN_ATTEMPTS);
+  if (person?.ownPassphrase)
+    await signInForAllTabs({...person, passphrase: person.ownPassphrase}, signIn);
+  else if (person) await signIn(person.wallet);
   location.replace(client.login ? "#home" : "#sign-in");
   isInOffice.value = true;
 }

@@ -17,7 +17,7 @@ import {openDialog} from "../widgets/sheet";
 import {Toast, Warnings} from "./changes";
 import {PhoneTabs, Sidebar, isMenuOpen} from "./navigation";
 import {PAGES} from "./pages";
-import {loadPageStyles} from "./styles";
+import {loadPageStyles} from "../ui/styles";
 
 /** A record of an unexpected shape can break one page, but not the application. */
 function Content({name, args}: {name: string; args: string[]}) {

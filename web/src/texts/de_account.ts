@@ -6,7 +6,13 @@ const texts: AccountTexts = {
     openWallet: "Öffnen Sie Ihr Wallet",
     file: "Wallet-Datei",
     passphrase: "Passphrase",
-    remember: "Verschlüsselte Datei auf diesem Computer merken",
+    ownComputer: "Dies ist mein eigener Computer: angemeldet bleiben",
+    locked: "Die Seite ist gesperrt",
+    workIsKept: "Ihre Eingaben sind noch da.",
+    otherWallet: "In diesem Tab ein anderes Wallet öffnen",
+    idleSoon:
+      "In einer Minute werden Sie abgemeldet, und Ungespeichertes geht verloren. " +
+      "Drücken Sie eine Taste, um zu bleiben.",
     remembered: "Auf diesem Computer gemerkt",
     otherFile: "Andere Datei",
     staysHere: "Ihr Wallet verlässt diesen Computer nie. Liegt es in einem HSM, starten Sie",
@@ -116,7 +122,7 @@ const texts: AccountTexts = {
     appearance: "Darstellung",
     themes: {system: "Wie das System", light: "Hell", dark: "Dunkel"},
     language: "Sprache",
-    idle: "Ohne Nutzung abmelden nach",
+    idle: "Ohne Nutzung sperren oder abmelden nach",
     idleTimes: {15: "15 Minuten", 60: "1 Stunde", 240: "4 Stunden"},
   },
 };

@@ -7,7 +7,12 @@ const texts = {
     openWallet: "Open your wallet",
     file: "Wallet file",
     passphrase: "Passphrase",
-    remember: "Remember the locked file on this computer",
+    ownComputer: "This is my own computer: keep me signed in",
+    locked: "The page is locked",
+    workIsKept: "What you have typed is still there.",
+    otherWallet: "Open another wallet in this tab",
+    idleSoon:
+      "You will be signed out in a minute, and lose what is not saved. Press a key to stay.",
     remembered: "Remembered on this computer",
     otherFile: "Another file",
     staysHere:
@@ -108,7 +113,7 @@ const texts = {
     appearance: "Appearance",
     themes: {system: "Match the system", light: "Light", dark: "Dark"},
     language: "Language",
-    idle: "Sign out when not used for",
+    idle: "Lock or sign out when not used for",
     idleTimes: {15: "15 minutes", 60: "1 hour", 240: "4 hours"},
   },
 };

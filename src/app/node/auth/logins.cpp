@@ -6,6 +6,7 @@
 
 #include "api/access/credentials.hpp"
 #include "api/respond.hpp"
+#include "base/loose_json.hpp"
 #include "chain/valid_block.hpp"
 #include "os/random.hpp"
 
@@ -28,6 +29,16 @@ Response refuse_login_body(const std::string& form) {
 Response refuse_ended_browser() {
     return api::unauthorized(
         "The browser session has ended. Run `jotchain login --browser` again.");
+}
+
+Response refuse_ticket() {
+    return api::problem(404, "Not Found",
+                        "The node has no secret for this ticket. Open your wallet again.");
+}
+
+bool is_present_key(const chain::ValidBlock& tip, const base::KeyId& key) {
+    const auto owner = ledger::find_wallet_by_key(tip.state, key);
+    return owner && !owner->revoked;
 }
 
 /// Returns null if the body is not JSON or is too large.
@@ -100,8 +111,7 @@ std::expected<api::Caller, Response> Logins::identify(std::string_view bearer, c
 bool Logins::is_active(const std::string& token_id, const chain::ValidBlock& tip, base::Time now) {
     const std::scoped_lock lock{mutex_};
     const auto* token = tokens_.find(token_id, now);
-    const auto owner = token ? ledger::find_wallet_by_key(tip.state, token->key) : std::nullopt;
-    return owner && !owner->revoked;
+    return token != nullptr && is_present_key(tip, token->key);
 }
 
 std::optional<Response> Logins::charge(const api::Request& request, std::string_view route,
@@ -143,6 +153,8 @@ Response Logins::dispatch(api::LoginRequest what, const Call& call) {
         case Kind::keys: return list_keys();
         case Kind::sessions: return list_sessions(call);
         case Kind::log_out: return log_out(call);
+        case Kind::keep_secret: return keep_secret(call);
+        case Kind::resume: return resume(call);
         case Kind::open_browser: return open_browser(call);
         case Kind::poll_browser: return poll_browser(call);
         case Kind::enter_page: return enter_page(call);
@@ -237,6 +249,10 @@ Response Logins::log_out(const Call& call) {
     // Single sign-on ends its sessions after this answer.
     const auto count = std::ranges::count_if(tokens_.list(call.context.now), is_named) +
                        std::ranges::count_if(call.sign_on_sessions, is_named);
+    // The token of one tab can end alone.  Any other logout also ends the secrets of its wallet.
+    const auto* named = id == caller.token_id ? nullptr : tokens_.find(id, call.context.now);
+    if (const auto wallet = named != nullptr && is_named(*named) ? named->wallet : owner)
+        secrets_.forget([&](const api::KeptSecret& kept) { return kept.wallet == *wallet; });
     const bool has_revoked = tokens_.revoke(is_named) > 0;  // also expired ones
     if (!owner && count == 0 && !has_revoked)
         return api::problem(
@@ -244,6 +260,44 @@ Response Logins::log_out(const Call& call) {
             "There is no token with this id that you may revoke. `jotchain sessions` lists them.");
     end_browser_sessions(call.context.now);
     return login_document(Json::object({{"revoked", count}}));
+}
+
+Response Logins::keep_secret(const Call& call) {
+    using api::KeptSecrets;
+    const auto& caller = call.http.caller;
+    const auto now = call.context.now;
+    const auto* token = tokens_.find(caller.token_id, now);
+    if (token == nullptr || api::has_scope(caller, "page") || api::has_scope(caller, "sign"))
+        return api::refuse_caller(caller, "This needs the access token of a wallet file.");
+    const auto body = read_login_body(call.http);
+    const auto secret = text_in_body(body, "secret");
+    auto ticket = text_in_body(body, "ticket");
+    const auto seconds = base::loose::number_or(body, "seconds", -1);
+    if (!base::has_members(body, {"seconds", secret.empty() ? "ticket" : "secret"}) ||
+        secret.size() > KeptSecrets::kSecretBytesMax || seconds < 0 ||
+        seconds > KeptSecrets::kSecondsMax)
+        return refuse_login_body(R"({"secret":TEXT,"seconds":N} or {"ticket":TEXT,"seconds":N}, )"
+                                 "with at most 128 bytes and 43,200 seconds");
+    if (!secret.empty()) {
+        ticket = base::hex(os::random_bytes(32));
+        if (!secrets_.add(ticket, {secret, token->wallet, token->key, now, now}))
+            return api::problem(503, "Service Unavailable",
+                                "This node keeps too many secrets. Try again later.");
+    }
+    auto* kept = secrets_.find(ticket);
+    if (kept == nullptr || kept->wallet != token->wallet) return refuse_ticket();
+    kept->expires = {now.seconds + seconds};
+    if (seconds == 0) secrets_.forget([kept](const api::KeptSecret& one) { return &one == kept; });
+    return login_document(Json::object({{"ticket", ticket}}));
+}
+
+Response Logins::resume(const Call& call) {
+    const auto* kept = secrets_.find(text_in_body(read_login_body(call.http), "ticket"));
+    if (kept == nullptr) return refuse_ticket();
+    if (is_present_key(call.tip, kept->key))
+        return login_document(Json::object({{"secret", kept->secret}}));
+    secrets_.forget([key = kept->key](const api::KeptSecret& one) { return one.key == key; });
+    return refuse_ticket();
 }
 
 Response Logins::open_browser(const Call& call) {
@@ -306,6 +360,7 @@ Response Logins::issue_for_page(api::BrowserSession& session, const Call& call) 
 }
 
 void Logins::end_browser_sessions(base::Time now) {
+    secrets_.forget_expired(now);
     const auto ended = browsers_.remove_ended(
         now, [&](const std::string& id) { return tokens_.find(id, now) != nullptr; });
     if (!ended.empty())

@@ -8,6 +8,7 @@
 
 #include "api/access/browser_sessions.hpp"
 #include "api/access/challenges.hpp"
+#include "api/access/kept_secrets.hpp"
 #include "api/access/login_request.hpp"
 #include "api/access/wallet_limits.hpp"
 #include "api/request.hpp"
@@ -55,19 +56,22 @@ class Logins {
     api::Response list_keys();
     api::Response list_sessions(const Call& call) const;
     api::Response log_out(const Call& call);
+    api::Response keep_secret(const Call& call);
+    api::Response resume(const Call& call);
     api::Response open_browser(const Call& call);
     api::Response poll_browser(const Call& call);
     api::Response enter_page(const Call& call);
     api::Response issue_for_page(api::BrowserSession& session, const Call& call);
     /// Sets the id and the times in `claims`, and responds with the token.
     api::Response issue(ledger::AccessClaims& claims, const Call& call);
-    void end_browser_sessions(base::Time now);
+    void end_browser_sessions(base::Time now);  // also those on own computers
 
     const std::string api_key_;
     std::mutex mutex_;  // guards the members below
     api::Challenges challenges_;
     AccessTokens tokens_;
     api::BrowserSessions browsers_;
+    api::KeptSecrets secrets_;
     api::WalletLimits limits_;
     jose::Verifier verifier_;
 };

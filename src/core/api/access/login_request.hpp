@@ -11,6 +11,8 @@ enum class LoginRequest : std::uint8_t {
     keys,
     sessions,
     log_out,
+    keep_secret,
+    resume,
     open_browser,
     poll_browser,
     enter_page,

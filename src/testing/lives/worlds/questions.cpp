@@ -547,6 +547,7 @@ std::vector<Topic> list_topics() {
             "/docs/style.css", "/docs/{document}", "/healthz", "/readyz", "/v1/openapi.json",
             "/v1/peer",
             "/v1/errors/{code}", "/.well-known/jwks.json", "/v1/login", "/v1/login/challenge",
+            "/v1/login/keep", "/v1/login/resume",
             "/v1/login/jwks.json", "/v1/sessions", "/v1/logout", "/v1/browser/open",
             "/v1/browser/poll", "/v1/browser/enter", "/v1/browser/renew", "/v1/browser/request",
             "/v1/sign-on", "/v1/sign-on/begin", "/v1/sign-on/finish", "/v1/sign-on/renew",

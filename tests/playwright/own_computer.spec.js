@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+// On her own computer, a clerk stays signed in and loses no typing.
+import {expect} from "@playwright/test";
+import {checkAccessibility} from "./accessibility.js";
+import {click} from "./button_steps.js";
+import {signIn, test} from "./fixtures.js";
+import {expectCell, openTable, saveWithReason, typeInto} from "./grid.js";
+
+const readStorage = (page) => page.evaluate(() => ({...localStorage}));
+const readSession = async (page) =>
+  JSON.parse(Object.entries(await readStorage(page)).find(([key]) => /^own \S+$/.test(key))[1]);
+const findLock = (page) => page.getByRole("dialog", {name: "The page is locked"});
+const expectSignedIn = (page) => expect(page.locator(".me .face")).toBeVisible();
+const expectSignedOut = (page) => expect(page.locator("input[name=passphrase]")).toBeVisible();
+
+async function resumes(node, ticket) {
+  const response = await fetch(`${node.url}/v1/login/resume`, {
+    method: "POST",
+    headers: {"Content-Type": "application/json"},
+    body: JSON.stringify({ticket}),
+  });
+  return response.ok;
+}
+
+async function waitForDeposit(page, node) {
+  await expect.poll(async () => resumes(node, (await readSession(page)).ticket)).toBe(true);
+  return readSession(page);
+}
+
+/** The node must accept the next login, so the page's clock stays and its last use moves. */
+const idle = (page) =>
+  page.evaluate(() => {
+    const key = Object.keys(localStorage).find((one) => one.endsWith(" used"));
+    localStorage.setItem(key, String(Date.now() - 16 * 60_000));
+    dispatchEvent(new KeyboardEvent("keydown", {key: "a"}));
+  });
+
+async function typePassphrase(within, passphrase) {
+  await within.locator("input[name=passphrase]").fill(passphrase);
+  await within.locator("input[name=passphrase]").press("Enter");
+}
+
+async function signInOnOwnComputer(page, node) {
+  await page.goto(`${node.url}/#sign-in`);
+  await expect(page.getByLabel("This is my own computer")).not.toBeChecked();
+  await page.getByLabel("This is my own computer").check();
+  await signIn(page, node);
+  return waitForDeposit(page, node);
+}
+
+// Threat: unattended-page
+test("she stays signed in, and the lock keeps her form", async ({
+  page,
+  context,
+  browser,
+  usualRegister: node,
+}) => {
+  test.slow();
+  const first = await signInOnOwnComputer(page, node);
+  await page.reload();
+  await expectSignedIn(page);
+  const second = await context.newPage();
+  await second.goto(node.url);
+  await openTable(second, "Members");
+
+  await node.restart();
+  const kept = await waitForDeposit(page, node);
+  expect(kept.ticket).not.toBe(first.ticket);
+  await page.reload();
+  await openTable(page, "Members");
+  await typeInto(page, "M010", "City", "Turku");
+  await page.getByLabel("Reason").fill("Half a rea");
+  const profile = await readStorage(page);
+
+  await idle(page);
+  for (const tab of [page, second]) await expect(findLock(tab)).toBeVisible();
+  await checkAccessibility(page, "locked");
+  await expect.poll(() => resumes(node, kept.ticket)).toBe(false);
+  const thief = await browser.newPage();
+  await thief.clock.setSystemTime(node.timeMs);
+  await thief.goto(`${node.url}/healthz`);
+  await thief.evaluate((copy) => Object.assign(localStorage, copy), profile);
+  await thief.goto(node.url);
+  await expectSignedOut(thief);
+
+  await page.keyboard.press("Escape");
+  await typePassphrase(findLock(page), "not her passphrase");
+  await expect(findLock(page)).toContainText("does not open the wallet");
+  await typePassphrase(findLock(page), node.passphrase);
+  for (const tab of [page, second]) await expect(findLock(tab)).toBeHidden();
+  await expect(page.getByLabel("Reason")).toHaveValue("Half a rea");
+  await saveWithReason(page, "Moved");
+  await expectCell(second, "M010", "City", "Turku");
+  const last = await waitForDeposit(page, node);
+  expect(last.copy).not.toBe(kept.copy);
+
+  await test.step("a tab can open another wallet", async () => {
+    const apart = await context.newPage();
+    await apart.goto(`${node.url}/#settings`);
+    await click(apart, "Open another wallet in this tab");
+    await apart.reload();
+    await expect(apart.locator("input[name=file]")).toBeVisible();
+    await expect(apart.getByLabel("This is my own computer")).not.toBeChecked();
+    expect(await resumes(node, last.ticket)).toBe(true);
+    await apart.close();
+  });
+
+  await page.goto(`${node.url}/#settings`);
+  await click(page, "Sign out");
+  await expectSignedOut(second);
+  await expect.poll(() => resumes(node, last.ticket)).toBe(false);
+
+  await test.step("the next morning, she needs no file", async () => {
+    await page.reload();
+    await expect(page.getByLabel("This is my own computer")).toBeChecked();
+    await checkAccessibility(page, "next_morning");
+    await typePassphrase(page, node.passphrase);
+    await expectSignedIn(page);
+  });
+
+  await test.step("a logout by the operator ends it", async () => {
+    const {ticket} = await waitForDeposit(page, node);
+    await node.cli("logout", "--all");
+    await page.goto(`${node.url}/#data/members`);
+    await expectSignedOut(page);
+    expect(await resumes(node, ticket)).toBe(false);
+  });
+});
+
+test("a shared computer deposits nothing, and warns before it signs out", async ({
+  page,
+  usualRegister: node,
+}) => {
+  const requests = [];
+  page.on("request", (request) => requests.push(request.url()));
+  await signIn(page, node);
+  const skip = (minutes) =>
+    page.evaluate((ms) => {
+      const now = performance.now.bind(performance);
+      performance.now = () => now() + ms;
+    }, minutes * 60_000);
+  const warning = page.getByText("You will be signed out in a minute");
+  await openTable(page, "Members");
+  await typeInto(page, "M010", "City", "Turku");
+  await expect(page.getByLabel("Reason")).toBeVisible();
+  await skip(14);
+  await expect(warning).toBeVisible();
+  await checkAccessibility(page, "idle_soon");
+  await page.keyboard.press("Shift");
+  await expect(warning).toBeHidden();
+  await skip(15);
+  await expectSignedOut(page);
+  expect(requests.filter((url) => url.includes("/login/keep"))).toEqual([]);
+  expect(Object.keys(await readStorage(page))).toEqual([]);
+});
