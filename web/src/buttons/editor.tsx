@@ -18,6 +18,7 @@ import {Additions} from "./additions";
 import {Assignments} from "./assignments";
 import {listChangeable, listLacking} from "./columns";
 import {Exposures, describeExposures} from "./exposures";
+import {useFollowing} from "./following";
 import {readFormulas} from "./formulas";
 import {type Assignment, NO_STEPS, type Steps, parseSteps, withFormulas} from "./steps";
 import {BUTTONS, type SavedButton, readSteps} from "./store";
@@ -74,6 +75,7 @@ function Form({table, all, base, first}: Props & {base?: SavedButton; first: Dra
   const [exposures, setExposures] = useState(first.exposures);
   const lastField = useRef<HTMLTextAreaElement | undefined>(undefined);
   const change = (part: Partial<Steps>): void => setSteps((last) => ({...last, ...part}));
+  const noteFormulas = useFollowing(table, steps, setSteps);
   async function finish(): Promise<{steps: string}> {
     writeSteps(steps);
     const read = await readFormulas(table, steps, "text", new AbortController().signal);
@@ -95,7 +97,7 @@ function Form({table, all, base, first}: Props & {base?: SavedButton; first: Dra
         title={base?.name ?? words.template.add}
         back={[linkTo("buttons", table), t.navigation.buttons]}
       />
-      <div onFocusIn={rememberField}>
+      <div onFocusIn={rememberField} onFocusOut={noteFormulas}>
         <Note kind="lock" title={words.isPublic}>
           {words.isPublicAdvice}
         </Note>

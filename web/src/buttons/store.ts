@@ -22,13 +22,16 @@ const renameColumns = (table: string, set: Assignment[]): Assignment[] =>
   set.map(({column, formula}) => ({column: columnOf(table, column), formula}));
 
 /** Gives the columns their present names.  The node does that inside the formulas. */
-export function readSteps(table: string, button: SavedButton): Steps | Fault {
-  const steps = parseSteps(button.steps);
-  if (typeof steps === "string") return steps;
+export function withPresentColumns(table: string, steps: Steps): Steps {
   const add = steps.add.map((one) => ({
     table: one.table,
     reference: columnOf(one.table, one.reference),
     set: renameColumns(one.table, one.set),
   }));
   return {...steps, set: renameColumns(table, steps.set), add};
+}
+
+export function readSteps(table: string, button: SavedButton): Steps | Fault {
+  const steps = parseSteps(button.steps);
+  return typeof steps === "string" ? steps : withPresentColumns(table, steps);
 }

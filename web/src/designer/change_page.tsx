@@ -168,22 +168,24 @@ function ChangeRegister({
         {waiting && <Approval id={waiting} />}
       </div>
       <OtherTables contract={contract.name} />
-      {!waiting && !(isUpgrade && isApplied) && (
-        <Loaded query={query}>
-          {({source, source_id: id, needs_correction: hasFaults = false}) =>
-            isUpgrade ? (
-              <UpgradeForm key={id} {...{contract, source}} onSent={setSent} />
-            ) : (
-              <Form
-                key={id}
-                contract={contract}
-                source={source}
-                hasFaults={hasFaults}
-                onSent={setSent}
-              />
-            )
-          }
-        </Loaded>
+      {!(isUpgrade && isApplied) && (
+        <div hidden={!!waiting}>
+          <Loaded query={query}>
+            {({source, source_id: id, needs_correction: hasFaults = false}) =>
+              isUpgrade ? (
+                <UpgradeForm key={id} {...{contract, source}} onSent={setSent} />
+              ) : (
+                <Form
+                  key={sent?.change}
+                  contract={contract}
+                  source={source}
+                  hasFaults={hasFaults}
+                  onSent={setSent}
+                />
+              )
+            }
+          </Loaded>
+        </div>
       )}
     </div>
   );

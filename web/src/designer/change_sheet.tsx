@@ -14,10 +14,11 @@ import type {TypedColumn} from "./columns";
 import {Applied, type Sent, useNextVersion} from "./next_version";
 import {KeepOn, findKeepable} from "./offers/keep_on";
 import type {PublishedView} from "./offers/published";
+import {usePresentSource} from "./present_source";
 import type {Edit} from "./requests";
 import {Objections, describeRefusal, isAboutLimit, listObstacles} from "./submit";
 
-/** `source` is the version that the user has seen.  The node refuses it once there is a later one. */
+/** `source` is the version with which the dialog has opened. */
 export type ChangeBasis = {title: string; collection: string; source: string};
 export type ColumnProps = {basis: ChangeBasis; column: TypedColumn};
 
@@ -33,7 +34,7 @@ type Props = {
 };
 
 export function ChangeSheet({
-  basis: {title, collection, source},
+  basis: {title, collection, source: first},
   edits,
   ticks,
   onDone,
@@ -45,7 +46,9 @@ export function ChangeSheet({
   const [isSending, setSending] = useState(false);
   const [sent, setSent] = useState<Sent>();
   const [excess, setExcess] = useState<unknown>();
-  const {compiled, error, isLoading, summary, send} = useNextVersion(source, edits, ticks);
+  const present = usePresentSource(contract, first, isSending || !!sent);
+  const {compiled, error, summary, send, ...next} = useNextVersion(present.source, edits, ticks);
+  const isLoading = present.isLoading || next.isLoading;
   const keepable = useQuery([], () => findKeepable(compiled), [compiled?.draft?.contract.source]);
   const [ending, setEnding] = useState<PublishedView[]>([]);
   const [formulas] = useState(listFormulas(collection).join());
@@ -58,6 +61,7 @@ export function ChangeSheet({
     setSending(true);
     setExcess(undefined);
     try {
+      if (await present.isOvertaken()) return false;
       if (!onDone) setEnding(await findKeepable(compiled));
       setSent(await send());
     } catch (cause) {

@@ -5,7 +5,7 @@ import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {ContractSentences, type ReceiversOf, plainSentencesOf} from "../members/contract_sentences";
 import {listUsedRoles} from "../members/roles";
-import {listFormulas} from "../registers/columns";
+import {findPresentName, listFormulas} from "../registers/columns";
 import {listTableNames} from "../state/descriptions";
 import {t} from "../texts";
 import {joinTexts} from "../texts/coded_text";
@@ -65,7 +65,13 @@ function Differences({compiled, receiversOf}: DifferencesProps): JSX.Element {
   );
 }
 
-/** Without edits, there is no next version yet. */
+/** Another admin can have renamed the column. */
+const renameEdit = (edit: Edit | WholeEdit): Edit | WholeEdit =>
+  "member" in edit && edit.member && !edit.verb.startsWith("add")
+    ? {...edit, member: findPresentName(edit.collection, edit.member)}
+    : edit;
+
+/** Without edits, there is no next version yet.  If the source changes, they apply to the new one. */
 export function useNextVersion(
   source: string,
   edits: (Edit | WholeEdit)[],
@@ -80,9 +86,10 @@ export function useNextVersion(
         Object.entries(next).filter(([id, to]) => id in chosen || to !== proposed[id]),
       ),
     );
-  const {data, error, isLoading} = useAnswer(edits, async (signal) => ({
-    compiled: edits.length > 0 ? await compile(source, edits, signal) : undefined,
+  const {data, error, isLoading} = useAnswer([edits, source], async (signal) => ({
+    compiled: edits.length > 0 ? await compile(source, edits.map(renameEdit), signal) : undefined,
   }));
+  const [firstSource] = useState(source);
   const compiled = data?.compiled;
   const [used] = useState(listUsedRoles);
   const named = edits.flatMap((edit) => ("roles" in edit ? edit.roles! : []));
@@ -104,6 +111,9 @@ export function useNextVersion(
   }
   const summary = (
     <>
+      {source !== firstSource && edits.length > 0 && (
+        <Note kind="warn" title={t.column.overtaken} />
+      )}
       {roles.read.length + roles.sign.length + roles.hold.length > 0 && (
         <Access roles={roles} ticks={ticks} onChange={setTicks} />
       )}

@@ -28,10 +28,10 @@ function drawLabel(label: string, isBold: boolean): HTMLCanvasElement {
 export function drawFields(root: HTMLElement, table: string): void {
   for (const image of root.querySelectorAll<HTMLImageElement>("img[data-field]")) {
     const isBold = !!image.closest(`${BOLD}, h2`);
-    if (image.dataset.bold === String(isBold)) continue;
     const field = parseField(image.dataset.field!);
     const label = labelField(table, field);
     const alt = "isOptional" in field && field.isOptional ? t.documents.ifAny(label) : label;
+    if (image.dataset.bold === String(isBold) && image.alt === alt) continue;
     const canvas = drawLabel(alt, isBold);
     Object.assign(image, {alt, src: canvas.toDataURL(), width: canvas.width / CHIP.scale});
     image.dataset.bold = String(isBold);

@@ -3,6 +3,7 @@
 import type {VNode} from "preact";
 import {useId, useLayoutEffect, useRef} from "preact/hooks";
 import {findCertificateKind} from "../state/certificates";
+import {contracts} from "../state/descriptions";
 import {t} from "../texts";
 import {Button} from "../ui/basics";
 import {Menu} from "../ui/menu";
@@ -89,10 +90,8 @@ export function TextBox({table, part, locale, initial, onChange}: Props): VNode 
   const id = useId();
   const box = useRef<HTMLDivElement>(null);
   const lastRange = useRef<Range | undefined>(undefined);
-  useLayoutEffect(() => {
-    box.current!.replaceChildren(...makeElements(initial));
-    drawFields(box.current!, table);
-  }, []);
+  useLayoutEffect(() => box.current!.replaceChildren(...makeElements(initial)), []);
+  useLayoutEffect(() => drawFields(box.current!, table), [contracts.value]);
   function rememberRange(): void {
     const selection = getSelection()!;
     if (box.current!.contains(selection.anchorNode))

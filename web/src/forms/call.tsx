@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Forms that call a function of a contract.
-import {signal} from "@preact/signals";
-import {ArgumentError, RefusedError} from "jotchain";
+import {type Signal, signal} from "@preact/signals";
+import {ArgumentError, FunctionChangedError, RefusedError} from "jotchain";
 import {listCreatedKeys} from "jotchain/outcome";
 import {READERS, isRestricted} from "jotchain/schema";
+import {sleep} from "jotchain/time";
 import type {Action, LedgerFunction, Schema} from "jotchain/types";
 import type {ComponentChildren as Children, VNode} from "preact";
 import {useState} from "preact/hooks";
+import {toCurrentForm} from "../registers/members";
 import {propertiesOf, withProperties} from "../registers/properties";
 import {createsRecord, findSubject, findWrapper} from "../registers/schema";
 import {commentOfAction, scopeOf} from "../registers/scope";
@@ -20,14 +22,15 @@ import {labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
 import {OwnKeyNote} from "../widgets/held_keys";
 import {Sheet, showDialog} from "../widgets/sheet";
+import {awaitNextVersion, carryOver, compareReaders, findNextVersion} from "./carry_over";
 import {Draft} from "./draft";
 import {ErasureEffects} from "./erasure_effects";
 import {Fields, type FieldsOptions} from "./fields";
 import {warnOfLeftOut} from "./left_out";
 import {ReaderFields, findObstacle, listNamedReaders} from "./readers";
-import {REASON, Reason, ReasonField} from "./reason";
+import {REASON, Reason, ReasonField, withRequiredReason} from "./reason";
 import {describeRefusal, locateRefusal} from "./refusals";
-import {MemberError, warnOfFormerReaders} from "./revisions";
+import {MemberError, warnOfFormerReaders, withoutRevision} from "./revisions";
 import {compareWithStoredKeys, warnOfDoubts, warnOfLookAlikes} from "./typed_keys";
 import {resolveNames} from "./typed_names";
 
@@ -55,28 +58,49 @@ function withoutReason(params: Schema): Schema {
   return withProperties(params, properties, params.required?.filter((one) => one !== REASON) ?? []);
 }
 
-/** The arguments that the user enters for one version of a function. */
+/** `draft` has all arguments but the reason. */
+type Form = {called: LedgerFunction; draft: Draft; reason: Reason};
+
+function makeForm(called: LedgerFunction, values: unknown): Form {
+  const scope = scopeOf(called);
+  const reason = new Reason(scope.isDescribed ? [called] : []);
+  const draft = new Draft(reason.draft ? withoutReason(called.params) : called.params, values, {scope});
+  const id = draft.find(["id"]);
+  if (id?.kind === "string" && !id.scope.isDescribed && !createsRecord(called))
+    id.collection = findSubject(called);
+  return {called, draft, reason};
+}
+
+/** The arguments that the user enters for a function.  They move to its next version when she saves. */
 export class Call {
-  /** All arguments but the reason. */
-  readonly draft: Draft;
-  readonly reason: Reason;
+  readonly #form: Signal<Form>;
+  #omitted: string[] = [];
+  /** The caller holds some of the fields, so they cannot be replaced. */
+  isHeld = false;
   /** The organisations that may read the private values, besides that of the user. */
   readonly readers = signal<string[]>([]);
 
-  constructor(readonly called: LedgerFunction, values?: unknown, readers: string[] = []) {
-    const scope = scopeOf(called);
-    this.reason = new Reason(scope.isDescribed ? [called] : []);
-    this.draft =
-      new Draft(this.reason.draft ? withoutReason(called.params) : called.params, values, {scope});
+  constructor(called: LedgerFunction, values?: unknown, readers: string[] = []) {
+    this.#form = signal(makeForm(called, values));
     // A reader that a member names must not stay when the member changes.
     this.readers.value = readers.filter((one) => !listNamedReaders(called, values).includes(one));
-    const id = this.draft.find(["id"]);
-    if (id?.kind === "string" && !id.scope.isDescribed && !createsRecord(called))
-      id.collection = findSubject(called);
+  }
+
+  get called(): LedgerFunction {
+    return this.#form.value.called;
+  }
+
+  get draft(): Draft {
+    return this.#form.value.draft;
+  }
+
+  get reason(): Reason {
+    return this.#form.value.reason;
   }
 
   /** Removes arguments that the caller adds to the action. */
   without(names: string[]) {
+    this.#omitted = names;
     this.draft.parts.value = this.draft.parts.value.filter(({name}) => !names.includes(name));
     return this;
   }
@@ -98,28 +122,50 @@ export class Call {
   }
 
   /** Passes valid arguments to `send`.  Returns false if a field shows a fault instead. */
-  async submit<T>(send: (action: Action) => Promise<T>) {
+  async submit<T>(send: (action: Action) => Promise<T>): Promise<T | false> {
+    await this.#followVersion();
     const obstacle = this.needsReaders && findObstacle(this.called, this.readers.value);
     if (obstacle) throw new Error(obstacle);
     await unlessOffline(() => resolveNames(this.draft));
     if (!await this.#sendFiles()) return false;
     const matches = await compareWithStoredKeys(this.draft);
     // A new version could publish a value that the form has marked as private.
-    const current = findFunction(this.called.name);
-    if (current?.version !== this.called.version)
-      throw new Error(current ? t.errors.functionReplaced : t.errors.unknown_action);
+    if (findNextVersion(this.called)) return this.submit(send);
     try {
       const {verb, name} = this.draft.scope;
       const used = verb ? [name] : this.called.collections;
       return this.#validate() && !warnOfLookAlikes(this.draft, matches, used) &&
         !await warnOfDoubts(this.draft) && await send(this.action);
     } catch (error) {
+      if (error instanceof FunctionChangedError) await awaitNextVersion(this.called);
+      if (error instanceof FunctionChangedError && findNextVersion(this.called))
+        return this.submit(send);
       const [field, sentence] = this.#locate(error) ?? [];
       if (!field || !document.getElementById(field.id))
         throw error instanceof RefusedError ? new Error(describeRefusal(error.failure)) : error;
       field.showFault(sentence!);
       return false;
     }
+  }
+
+  /** Throws what the user must know first.  She confirms it by saving again. */
+  async #followVersion(): Promise<void> {
+    if (!findFunction(this.called.name)) throw new Error(t.errors.unknown_action);
+    const [last, present] = [this.#form.value, findNextVersion(this.called)];
+    if (!present) return;
+    const shown = withoutRevision(present);
+    const called = last.reason.draft?.isOptional === false ? withRequiredReason(shown) : shown;
+    if (JSON.stringify(called.params) === JSON.stringify(last.called.params))
+      return void (this.#form.value = {...last, called});
+    if (this.isHeld) throw new Error(t.errors.functionReplaced);
+    const {initial, scope} = last.draft;
+    const record = scope.verb && toCurrentForm(scope.name, memberOf(initial, "record"));
+    const next = this.#form.value = makeForm(called, record ? {...initial as object, record} : initial);
+    this.without(this.#omitted);
+    if (last.reason.draft && next.reason.draft) carryOver(last.reason.draft, next.reason.draft);
+    const questions = [...carryOver(last.draft, next.draft), ...compareReaders(last.called, called)];
+    if (questions.length > 0) throw new Error([...questions, t.register.carried.saveAgain].join(" "));
+    await sleep(0);  // A new field must be on the page before it can show a fault.
   }
 
   /** The reason is the last field, so another fault takes the focus from it. */

@@ -32,7 +32,7 @@ type Place = {
 let draftCount = 0;
 
 export class Draft {
-  readonly id = `field-${++draftCount}`;
+  id = `field-${++draftCount}`;
   readonly name: string;
   readonly scope: Scope;
   /** The names of the members from the top, without the indexes of lists. */
@@ -64,6 +64,7 @@ export class Draft {
   readonly error = signal("");
 
   #label?: string;
+  #firstValue?: string;
 
   constructor(declared: Schema, readonly initial?: unknown, place: Place = {}) {
     this.schema = plainSchema(declared);
@@ -85,6 +86,13 @@ export class Draft {
     const limits = fileLimits(declared);
     if (limits) this.attachment = new Attachment(limits, initial);
     this.#fill(this.isHidden ? undefined : initial ?? this.#default);
+    this.#firstValue = JSON.stringify(this.value);
+  }
+
+  /** Whether it has something that only the form knows.  A correction begins with stored values. */
+  get isEntered(): boolean {
+    return JSON.stringify(this.value) !== this.#firstValue || !!this.findUnsent() ||
+      (this.scope.verb !== "update" && this.initial !== undefined);
   }
 
   get kind() {

@@ -82,7 +82,7 @@ function FunctionForm({called}: {called: LedgerFunction}) {
       const change = await call.submit((action) => save(action, call.describe()));
       if (!change) return setResult({});
       setResult({sent: change});
-      setCall(new Call(called));
+      setCall(new Call(call.called));
     } catch (error) {
       setResult({refusal: describeError(error)});
     }

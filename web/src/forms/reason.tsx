@@ -37,7 +37,7 @@ export function needsReason(called: LedgerFunction): boolean {
 /** Returns the function as it is for a step that needs a reason. */
 export const withRequiredReason = (called: LedgerFunction): LedgerFunction => ({
   ...called,
-  params: {...called.params, required: [...(called.params.required ?? []), REASON]},
+  params: {...called.params, required: [...new Set([...(called.params.required ?? []), REASON])]},
 });
 
 /** Adds what a dry run needs besides the arguments that name the record. */

@@ -35,6 +35,7 @@ function placeAnswer({draft}: Call, name: string, answer: unknown): Draft | unde
 const listFields = ({draft}: Call): Draft[] => draft.find(["record"])!.parts.value;
 
 function keepFields(call: Call, fields: Draft[]): void {
+  call.isHeld = true;
   call.draft.find(["record"])!.parts.value = fields;
 }
 

@@ -202,6 +202,12 @@ function DeletionEffect(props: Props): VNode {
   );
 }
 
+/** The call can have moved to a later version. */
+const withCall = (props: Props, {called}: Call): Props => ({
+  ...props,
+  offer: {...props.offer, called: {...props.offer.called, version: called.version}},
+});
+
 /** Asks for the arguments other than the record, if there are any. */
 function ArgumentsSheet(props: Props): VNode {
   const {offer, records} = props;
@@ -213,7 +219,9 @@ function ArgumentsSheet(props: Props): VNode {
   );
   useOwnRecords(call.draft);
   const submit = (): unknown =>
-    call.submit((action) => apply(props, (record) => ({...action, ...nameRecord(offer, record)})));
+    call.submit((action) =>
+      apply(withCall(props, call), (record) => ({...action, ...nameRecord(offer, record)})),
+    );
   const what = describeRecords(records);
   const deletes = verb === "delete";
   return (
@@ -297,7 +305,7 @@ function SameValueSheet(props: Props): VNode {
     offer: {called},
     records,
   } = props;
-  const [call] = useState(() => new Call(withoutRevision(called)));
+  const [call] = useState(() => Object.assign(new Call(withoutRevision(called)), {isHeld: true}));
   const {key} = describeCollection(records[0].collection);
   const [record] = call.draft.parts.value;
   // A private file is uploaded for the readers of one record.
@@ -313,7 +321,7 @@ function SameValueSheet(props: Props): VNode {
   function submit(): unknown {
     const added = call.readers.value;
     return call.submit(() =>
-      apply(props, ({stored, shown}) => {
+      apply(withCall(props, call), ({stored, shown}) => {
         const value = memberOf(record.value, field.name);
         // Only further readers need a private value again.
         if (added.length === 0 && isSame(value, memberOf(shown ?? stored, field.name))) return [];

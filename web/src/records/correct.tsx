@@ -183,21 +183,22 @@ export function CorrectSheet(props: CorrectSheetProps & {readers?: string[]}) {
     const values = toArguments(called, id, value, findWaitingEdits(collection, id));
     return new Call(called, values, readers);
   });
-  const {called, draft} = call;
   function findEdits(): Edits {
+    const {called, draft} = call;
     const wrapper = findRecordArgument(called);
     const unwrap = (values: unknown) => wrapper ? memberOf(values, wrapper) : values;
     const differences = findDifferences(unwrap(draft.initial), unwrap(draft.value));
     return new Map(differences.map((one) => [one.name, one.after]));
   }
-  const submit = () => call.submit(() => submitCorrection({called, edits: findEdits(),
-    seen: {collection, key: id, value}, shared: call.sharedArguments, title: recordTitle}));
+  const submit = () => call.submit(() => submitCorrection({called: call.called, edits: findEdits(),
+    seen: {collection, key: id, value: toCurrentForm(collection, value)},
+    shared: call.sharedArguments, title: recordTitle}));
   const given = listGivenSignOffs(collection, value).map(({meaning}) => meaning);
   return <Sheet title={title ?? t.forms.correctTitle(recordTitle)} action={t.common.save}
     onSubmit={submit}>
     {given.length > 0 && <Note kind="warn" title={t.signs.changeRemoves(formatList(given))}/>}
     <CallFields call={call} record={value}
-      fixed={takesRevision(called) ? describeCollection(collection).key : ["id"]}/>
+      fixed={takesRevision(call.called) ? describeCollection(collection).key : ["id"]}/>
     <p class="hint">{t.forms.staysInHistory}</p>
   </Sheet>;
 }

@@ -61,6 +61,19 @@ export class Editing {
     );
   }
 
+  /** Keeps the cursor at the open field while columns come and go. */
+  followColumn(): void {
+    const {edit, cell} = this.editor.peek() ?? {};
+    if (!edit) return;
+    const {list, cursor} = this.sheet;
+    const at = cursor.at.peek();
+    const column = list.columns.findIndex(
+      ({member}) => edit.cells.peek().get(member?.name ?? "") === cell,
+    );
+    if (cell!.isLost) this.close();
+    else if (column >= 0 && column !== at.column) cursor.put({...at, column}, cursor.lineId);
+  }
+
   moveTo(position: Position): void {
     const {id} = this.sheet.lines.value.at(position.line);
     if (id === this.sheet.line.id) this.close();
@@ -165,8 +178,11 @@ export class Editing {
     this.leave();
     const {held} = this.sheet.edits;
     if (!held.length || openDialog.value) return;
-    const addReason = await confirmWrite(askAbout(held));
-    if (addReason) await Promise.all(held.map((edit) => this.#send(edit, addReason)));
+    const question = askAbout(held);
+    const addReason = await confirmWrite(question);
+    // A new version can have raised a further question meanwhile.
+    const isAnswered = askAbout(held).warnings.every((one) => question.warnings.includes(one));
+    if (addReason && isAnswered) await Promise.all(held.map((edit) => this.#send(edit, addReason)));
   }
 
   /** Opens the form of the cursor's row, for a list, an object or a file. */

@@ -3,9 +3,13 @@
 // page, so that a late refusal loses nothing.
 import {batch, signal} from "@preact/signals";
 import type {LedgerFunction} from "jotchain/types";
+import {carryOver, compareReaders, findNextVersion, findSuccessor} from "../forms/carry_over";
 import {makeCellDraft} from "../forms/cells";
 import type {Draft} from "../forms/draft";
 import type {TitledRow} from "../records/columns";
+import {toCurrentForm} from "../registers/members";
+import {scopeOf} from "../registers/scope";
+import {functions} from "../state/network";
 import {walletId} from "../state/session";
 
 export type EditedCell = {
@@ -16,6 +20,8 @@ export type EditedCell = {
   seen: unknown;
   /** The value that somebody else has saved meanwhile, until the user opens the cell again. */
   theirs?: {value: unknown};
+  /** Its column has gone. */
+  isLost?: boolean;
 };
 
 export const isChanged = ({draft, firstText}: EditedCell): boolean =>
@@ -32,11 +38,13 @@ export class RowEdit {
   seen: unknown;
   /** The height of the block that has it. */
   savedAt?: number;
+  /** What a new version of the function means for the entries.  The user must confirm it. */
+  questions: string[] = [];
 
   /** `id` is that of its line.  A new record has no `row`. */
   constructor(
     readonly id: string,
-    readonly called: LedgerFunction,
+    public called: LedgerFunction,
     readonly row?: TitledRow,
   ) {}
 
@@ -45,7 +53,27 @@ export class RowEdit {
   }
 
   get values(): Map<string, unknown> {
-    return new Map([...this.cells.value].map(([name, {draft}]) => [name, draft.value]));
+    const kept = [...this.cells.value].filter(([, {isLost}]) => !isLost);
+    return new Map(kept.map(([name, {draft}]) => [name, draft.value]));
+  }
+
+  /** Moves the entries to the present version.  Those without a place stay until she confirms. */
+  followVersion(): void {
+    const called = findNextVersion(this.called);
+    if (!called) return;
+    const cells = new Map<string, EditedCell>();
+    for (const [name, cell] of this.cells.value) {
+      const present = findSuccessor(cell.draft);
+      const draft = makeCellDraft(called, present, cell.seen);
+      const firstText = draft?.text.value;
+      this.questions.push(...carryOver(cell.draft, draft));
+      if (draft) cells.set(present, Object.assign(cell, {draft, firstText}));
+      else if (cell.draft.isEntered) cells.set(name, Object.assign(cell, {isLost: true}));
+    }
+    this.questions.push(...compareReaders(this.called, called));
+    this.seen = toCurrentForm(scopeOf(called).name, this.seen);
+    this.called = called;
+    this.cells.value = cells;
   }
 
   /** Returns the cell of a member, unless the function does not take it. */
@@ -129,6 +157,7 @@ export class Edits {
       if (newer) newer.cells.value = new Map([...edit.cells.value, ...newer.cells.value]);
       else this.add(edit);
       if (newer) newer.isHeld.value = false;
+      newer?.questions.push(...edit.questions);
     });
   }
 
@@ -140,6 +169,9 @@ export class Edits {
 
 const all = new Map<string, Edits>();
 walletId.subscribe(() => all.clear());
+functions.subscribe(() => {
+  for (const {open} of all.values()) for (const edit of open.value) edit.followVersion();
+});
 addEventListener(
   "beforeunload",
   (event) => [...all.values()].some(({open}) => open.value.length > 0) && event.preventDefault(),

@@ -64,6 +64,7 @@ export function Grid({sheet, list, sorting, totals, onTotal, ...props}: GridProp
     edits,
     lines: {value: lines},
   } = sheet;
+  editing.followColumn();
   cursor.follow(lines, sheet.last);
   const {
     at: {value: at},

@@ -108,7 +108,9 @@ function Editor({editing, member, draft}: EditorProps): VNode {
   if (!draft) fieldKey.current = shown.id;
   useLayoutEffect(() => {
     if (!draft) return;
-    const {isSelected} = editing.editor.value!;
+    const editor = editing.editor.value!;
+    const {isSelected} = editor;
+    editor.isSelected = false; // A new version of the register brings another draft.
     const field = element.current!.querySelector<HTMLInputElement>("input, select, textarea")!;
     if (field === document.activeElement && !isSelected) return;
     field.focus({preventScroll: true});

@@ -3,11 +3,12 @@
 //
 // The record is read just before the action is signed, and the action names that revision.  So what
 // a colleague has changed in other cells stays.  If it is the same cell, the user must decide.
-import {RefusedError} from "jotchain/errors";
+import {FunctionChangedError, RefusedError} from "jotchain/errors";
 import {listCreatedKeys} from "jotchain/outcome";
 import {READERS, isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction} from "jotchain/types";
 import {CallSheet, describeCreation} from "../forms/call";
+import {awaitNextVersion, findNextVersion} from "../forms/carry_over";
 import {warnOfLeftOut} from "../forms/left_out";
 import {findObstacle} from "../forms/readers";
 import {describeFailure, findRefusedMember, isAboutRevision} from "../forms/refusals";
@@ -206,26 +207,23 @@ export function askAbout(rows: RowEdit[]): Question {
   return {
     functions: [...new Set(rows.map(({called}) => called))],
     title: rows.length > 1 ? t.grid.held.title(rows.length) : title,
-    warnings: rows
-      .filter(({row}) => row)
-      .flatMap(({seen, values}) => [
-        warnOfSignOffs(collection, seen),
-        warnOfFormerReaders(collection, seen, values),
-      ]),
+    warnings: rows.flatMap(({row, seen, values, questions}) => [
+      ...questions,
+      ...(row
+        ? [warnOfSignOffs(collection, seen), warnOfFormerReaders(collection, seen, values)]
+        : []),
+    ]),
   };
 }
 
 /** Returns false if the row was refused. */
 export async function saveRow(edit: RowEdit, addReason: AddReason): Promise<boolean> {
   const {called, seen} = edit;
+  edit.questions = [];
   const edits = editsOf(collectionOf(edit));
   edits.markSent(edit);
   try {
-    // A new version could publish a value that was private when the user typed it.
-    const obstacle =
-      findFunction(called.name)?.version === called.version
-        ? findObstacle(called)
-        : t.errors.functionReplaced;
+    const obstacle = findFunction(called.name) ? findObstacle(called) : t.errors.unknown_action;
     if (obstacle) throw new Error(obstacle);
     const height = await (edit.row ? update(edit, seen, addReason) : create(edit, addReason));
     edits.markSaved(edit, height);
@@ -235,9 +233,23 @@ export async function saveRow(edit: RowEdit, addReason: AddReason): Promise<bool
       edits.remove(edit);
       return true;
     }
+    if (error instanceof FunctionChangedError) await awaitNextVersion(called);
+    if (error instanceof FunctionChangedError && findNextVersion(called))
+      return saveInNextVersion(edit, addReason);
     if (!(error instanceof MarkedError))
       markFault(edit, describeFailure(error), findRefusedMember(error));
     edits.reopen(edit);
     return false;
   }
+}
+
+/** A new version could publish a value that was private when the user typed it. */
+async function saveInNextVersion(edit: RowEdit, addReason: AddReason): Promise<boolean> {
+  const edits = editsOf(collectionOf(edit));
+  edit.followVersion();
+  const isValid = validateRow(edit).length === 0;
+  if (isValid && edit.questions.length === 0) return saveRow(edit, addReason);
+  edit.isHeld.value = isValid;
+  edits.reopen(edit);
+  return false;
 }

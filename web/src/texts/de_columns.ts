@@ -49,6 +49,8 @@ const texts: ColumnTexts = {
     inMenus: "Spalten ergänzen und ändern Sie in den Überschriften der Tabelle.",
     openTable: "Tabelle öffnen",
     checking: "Die Änderung wird geprüft…",
+    overtaken:
+      "Jemand hat das Register inzwischen geändert. Prüfen Sie, was Ihre Änderung jetzt bewirkt.",
     otherWaits:
       "Eine Änderung des Registers wartet auf Zustimmung. Danach ist die nächste möglich.",
     isUsed:

@@ -166,6 +166,15 @@ const texts: RegisterTexts = {
     isNotAddressed: "Dieser Eintrag ist nicht an Ihre Organisation gerichtet.",
     isReplaced: (label) => `„${label}“ wurde ersetzt und nimmt keine neuen Werte an.`,
     isForeign: "Dieser Eintrag gehört einer anderen Organisation.",
+    carried: {
+      gone: (label, entry) =>
+        `Das Register wurde geändert, und ${label} nimmt Ihre Eingabe „${entry}“ nicht mehr an. Sie wird nicht gespeichert.`,
+      notPrivate: (label) =>
+        `${label} ist nicht mehr privat. Alle könnten Ihre Eingabe lesen, und niemand könnte sie löschen.`,
+      moreReaders:
+        "Das Register wurde geändert, und jetzt könnten mehr Personen Ihre Eingaben lesen.",
+      saveAgain: "Prüfen Sie das Formular, und speichern Sie noch einmal.",
+    },
     hasChanged:
       "Jemand hat diesen Eintrag gerade geändert. Prüfen Sie ihn und versuchen Sie es erneut.",
     notSaved: (title) => `Ihre Korrektur von ${title} wurde nicht gespeichert.`,

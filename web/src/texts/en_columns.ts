@@ -50,6 +50,7 @@ const texts = {
     inMenus: "To add or change a column, use the headings of the table.",
     openTable: "Open the table",
     checking: "The change is being checked…",
+    overtaken: "Somebody has changed the register meanwhile. Check what your change does now.",
     otherWaits: "The register has a change that waits for approval. A further one can follow then.",
     isUsed:
       "This change does not suit a view, a check, a formula or an action that uses the column. " +

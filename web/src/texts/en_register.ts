@@ -166,6 +166,14 @@ const texts = {
     isNotAddressed: "This record is not addressed to your organisation.",
     isReplaced: (label: string): string => `${label} has been replaced, and takes no new values.`,
     isForeign: "This record belongs to another organisation.",
+    carried: {
+      gone: (label: string, entry: string): string =>
+        `The register has changed, and ${label} no longer takes your entry “${entry}”. It will not be saved.`,
+      notPrivate: (label: string): string =>
+        `${label} is no longer private. All colleagues could read your entry, and nobody could erase it.`,
+      moreReaders: "The register has changed, and more people could now read your entries.",
+      saveAgain: "Check the form, and save again.",
+    },
     hasChanged: "Somebody has changed this record just now. Look at it, and try again.",
     notSaved: (title: string): string => `Your correction of ${title} was not saved.`,
   },
