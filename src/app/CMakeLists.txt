@@ -1,7 +1,7 @@
 jot_module(node
     USES base vouchers jose ledger chain wire private_data engine api read_model store swarm miner wallet contract disk
         chain_store log http attachments webhooks mail own_views read_log sign_on tables design statement_files backup os client
-        statements service_accounts published plain_api inbox tunnel
+        statements service_accounts published plain_api inbox tunnel certificates
     TESTS_USE testnet
     LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_version)
 jot_module(setup

@@ -64,12 +64,12 @@ test("a table gets a certificate, which follows later changes", async ({
     await expect(dialog.getByLabel("Title", {exact: true})).toHaveValue("Licence certificate");
     await expect(dialog).toContainText("any record can get a valid certificate");
     await expect(dialog).toContainText("Make a private status public before");
-    await expect(dialog).toContainText("This node may update the website.");
+    await expect(dialog).toContainText("Its QR code opens a website.");
     await dialog
       .getByRole("group", {name: "Who issues"})
       .getByRole("checkbox", {checked: true})
       .click();
-    await expect(dialog).toContainText("needs the role “publisher”");
+    await expect(dialog).toContainText("Nobody has a role that issues.");
     await click(dialog, "Cancel");
   });
 
@@ -103,13 +103,15 @@ test("a table gets a certificate, which follows later changes", async ({
     await expect(office.locator(".paper")).toContainText("Ada Quill");
   });
 
-  await test.step("the site accepts them, and the dialog knows of it", async () => {
+  await test.step("Home asks for a run of the command, and the site accepts them", async () => {
+    await office.goto(`${node.url}/#home`);
+    await expect(office.locator(".todo").first()).toContainText("jotchain site");
     await node.cli("site", "certificates");
+    await expect(office.getByText("The website for certificates lacks a change")).toBeHidden();
     const {value} = (await node.get("/v1/records/licences_sites")).records[0];
     expect(value.published.left_out).toEqual([]);
     await openCertificateDialog(office, "Licences", "Change the");
     await expect(dialog).toContainText("cannot be removed");
-    await expect(dialog).toContainText("Last update of the website");
     await dialog.getByLabel("Title", {exact: true}).fill("Permit");
     await office.setViewportSize({width: 390, height: 1800});
     await takePicture(office, "certificate_phone");

@@ -3359,6 +3359,39 @@ export interface components {
             declaration: string;
         };
         PublishedPreview: components["schemas"]["PublishedPage"] | components["schemas"]["FormPreview"];
+        CheckPage: {
+            /**
+             * @description A restore switches the page off. It is `untested` until `address` is known to lead to the node.
+             * @enum {unknown}
+             */
+            state: "off" | "restored" | "untested" | "on";
+            /** @description The node serves the certificates that have this address. */
+            address?: string;
+            /** @description Where the node can serve them. A node without a domain has none. */
+            own_address?: string;
+            /** @description Why the page gives no verdicts. */
+            problem?: string;
+            /** @description Opening it shows the node that `address` leads to it. */
+            test_link?: string;
+            may_switch: boolean;
+            /** @description The kinds of certificate that the caller issues. */
+            kinds: {
+                /** @description That of the certified records. It is empty for the transcripts of `university`. */
+                collection: string;
+                outdated: number;
+                /** @description Their site has their last change. */
+                published: boolean;
+            }[];
+            /** @description `kinds` lacks the last changes. Ask again in a few seconds. */
+            late: boolean;
+        };
+        CheckPageSwitch: {
+            on: boolean;
+            /** @description That of the certificates. It is needed to switch on. */
+            address?: string;
+        };
+        /** @description SPEC.md lists the files of a site for certificates. */
+        SiteFile: Record<string, unknown>;
         PublishedSwitch: {
             collection: string;
             view: string;
@@ -3747,6 +3780,9 @@ export type FormAnswers = components['schemas']['FormAnswers'];
 export type FormField = components['schemas']['FormField'];
 export type FormPreview = components['schemas']['FormPreview'];
 export type PublishedPreview = components['schemas']['PublishedPreview'];
+export type CheckPage = components['schemas']['CheckPage'];
+export type CheckPageSwitch = components['schemas']['CheckPageSwitch'];
+export type SiteFile = components['schemas']['SiteFile'];
 export type PublishedSwitch = components['schemas']['PublishedSwitch'];
 export type PublishedView = components['schemas']['PublishedView'];
 export type PublishedViews = components['schemas']['PublishedViews'];

@@ -13,7 +13,7 @@ namespace node {
 
 class KeyDevices::Device final : public jose::Signer {
   public:
-    Device(std::unique_ptr<jose::Signer> signer, const logging::Logger& log)
+    Device(std::shared_ptr<jose::Signer> signer, const logging::Logger& log)
         : signer_{std::move(signer)}, log_{log} {}
 
     [[nodiscard]] const jose::PublicKey& key() const override { return signer_->key(); }
@@ -71,16 +71,16 @@ class KeyDevices::Device final : public jose::Signer {
                    base::Json::object({{"key", base::text(key().id())}}), logging::Level::error);
     }
 
-    std::unique_ptr<jose::Signer> signer_;
+    std::shared_ptr<jose::Signer> signer_;
     const logging::Logger& log_;
     std::string failure_;
     Clock::time_point started_;      // of the last call
     std::future<std::string> call_;  // its destructor waits for the thread that uses `signer_`
 };
 
-std::unique_ptr<jose::Signer> KeyDevices::watch(std::unique_ptr<jose::Signer> key) {
+std::shared_ptr<jose::Signer> KeyDevices::watch(std::shared_ptr<jose::Signer> key) {
     if (dynamic_cast<jose::DeviceSigner*>(key.get()) == nullptr) return key;
-    auto device = std::make_unique<Device>(std::move(key), log_);
+    auto device = std::make_shared<Device>(std::move(key), log_);
     devices_.push_back(device.get());
     return device;
 }

@@ -28,7 +28,7 @@ class KeyDevices {
 
     /// Returns the signer to use instead of `key`.  That is `key` itself unless it is in an HSM.
     /// The result must exist as long as this object is used.
-    std::unique_ptr<jose::Signer> watch(std::unique_ptr<jose::Signer> key);
+    std::shared_ptr<jose::Signer> watch(std::shared_ptr<jose::Signer> key);
 
     /// Returns the token of a vote, or an empty string if the HSM fails.  The engine asks for a
     /// vote only once, so this class then keeps the newest vote of the key for `poll`.

@@ -206,7 +206,7 @@ void Loop::serve() {
         renew_link_token();
         refresh_info();
         note_progress();
-        node_.api.open(network_, node_.signers.key_id());
+        node_.api.open(network_, node_.signers.shared_key());
         refresh_info();
         node_.api.announce(network_.links());
         node_.manager.set_ready();

@@ -5,6 +5,7 @@
 #include <ranges>
 
 #include "node/files/restored_sessions.hpp"
+#include "node/shared_key.hpp"
 #include "node/tick.hpp"
 #include "private_data/exchange.hpp"
 #include "store/restore_mark.hpp"
@@ -17,7 +18,8 @@ Signers::Signers(const Options& options, std::unique_ptr<jose::Signer> key,
     : options_{options},
       log_{log},
       devices_{log},
-      key_{devices_.watch(std::move(key))},
+      shared_key_{share_key(std::move(key))},
+      key_{devices_.watch(shared_key_)},
       previous_key_{devices_.watch(std::move(previous_key))} {}
 
 std::optional<base::KeyId> Signers::key_id() const {

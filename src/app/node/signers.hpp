@@ -25,6 +25,9 @@ class Signers {
 
     /// Returns nullopt if the node has no wallet.
     [[nodiscard]] std::optional<base::KeyId> key_id() const;
+    /// Returns the key of the wallet, or null.  Any thread may use it, but an HSM can block that
+    /// one.
+    [[nodiscard]] std::shared_ptr<jose::Signer> shared_key() const { return shared_key_; }
     /// Returns the keys with which the node votes, and reads their last votes from the disk.
     std::vector<engine::Witness> read_witnesses(const store::DataDir& dir,
                                                 const base::NetworkId& network);
@@ -76,8 +79,9 @@ class Signers {
     const Options& options_;
     const logging::Logger& log_;
     KeyDevices devices_;  // the signers throw SigningError while their HSM fails
-    std::unique_ptr<jose::Signer> key_;
-    std::unique_ptr<jose::Signer> previous_key_;
+    std::shared_ptr<jose::Signer> shared_key_;
+    std::shared_ptr<jose::Signer> key_;
+    std::shared_ptr<jose::Signer> previous_key_;
     std::map<base::KeyId, VotingKey> voting_keys_;
     std::optional<engine::VoteMemory> restore_mark_;  // as it is on the disk
     std::optional<engine::LinkSigner> link_;

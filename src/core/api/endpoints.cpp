@@ -40,6 +40,7 @@
 #include "api/rights/acceptance.hpp"
 #include "api/rights/wallet_rights.hpp"
 #include "api/services/account_endpoints.hpp"
+#include "api/services/check_endpoints.hpp"
 #include "api/services/inbox_endpoints.hpp"
 #include "api/services/login_endpoints.hpp"
 #include "api/services/plain_endpoints.hpp"
@@ -687,7 +688,7 @@ constexpr std::array kEndpoints{
 std::vector<Endpoint> join_endpoints() {
     std::vector<Endpoint> all{kEndpoints.begin(), kEndpoints.end()};
     for (const auto rows : {login_endpoints(), account_endpoints(), plain_endpoints(),
-                            published_endpoints(), inbox_endpoints()})
+                            published_endpoints(), inbox_endpoints(), check_endpoints()})
         all.insert(all.end(), rows.begin(), rows.end());
     return all;
 }

@@ -69,7 +69,7 @@ using Outcome =
                  WorkerRequest, LoginRequest, EventRequest, MetricsRequest, TableRequest,
                  AttachmentRequest, SubmitBatch, SignOnRequest, BackupRequest, OwnViewRequest,
                  ReadLogRequest, AccountRequest, PlainRequest, PublishedRequest, InboxRequest,
-                 TunnelRequest>;
+                 TunnelRequest, CheckRequest>;
 
 /// A request for blocks or records.  The response to it depends on nothing else, so clients that
 /// send the same request can share one response until the tip changes.

@@ -27,6 +27,7 @@ struct Caller {
     std::shared_ptr<ReadNotes> reads = {};
     /// The id of the API key with which the service account `wallet` calls.  It is no secret.
     std::string account_key = {};
+    bool is_node_itself = false;  // it has the rights of `api.key`, and no person sees the answer
 };
 
 /// An HTTP request, independent of the server that received it.  A header that the client did not

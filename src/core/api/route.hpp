@@ -48,7 +48,7 @@ enum class Subject : std::uint8_t {
 enum class Audience : std::uint8_t {
     members,    // the node's own page, the commands and the libraries
     programs,   // the plain API, whose 401 also offers Basic authentication
-    strangers,  // published views, which ignore credentials and have a budget of their own
+    strangers,  // published views and the check page: no credentials, and a budget of their own
 };
 
 /// How the node treats a request before and after its handler.
@@ -68,6 +68,7 @@ struct Policy {
     /// A request that needs a login, and whose method is not safe, works with an API key only if
     /// this is set.
     bool takes_account_key = false;
+    bool is_for_any_origin = false;  // any page may read the response, and none may frame it
 };
 
 struct Endpoint;

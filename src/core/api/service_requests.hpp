@@ -59,6 +59,7 @@ enum class BackupRequest : std::uint8_t { download, receipt };
 
 /// Each of these is defined next to the rows of its endpoints.
 enum class AccountRequest : std::uint8_t;    // api/services/account_endpoints.hpp
+enum class CheckRequest : std::uint8_t;      // api/services/check_endpoints.hpp
 enum class InboxRequest : std::uint8_t;      // api/services/inbox_endpoints.hpp
 enum class PlainRequest : std::uint8_t;      // api/services/plain_endpoints.hpp
 enum class PublishedRequest : std::uint8_t;  // api/services/published_endpoints.hpp

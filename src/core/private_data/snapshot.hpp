@@ -2,6 +2,7 @@
 #pragma once
 #include <cstdint>
 #include <map>
+#include <string>
 
 #include "private_data/deposits.hpp"
 #include "private_data/values.hpp"
@@ -32,6 +33,14 @@ struct Snapshot {
     std::vector<base::WalletId> full_keepers = {};  // connected members that refuse our deposits
     bool has_just_started = false;                  // so clients should wait until it is current
     bool runs_alone = false;                        // the node was started with --alone
+
+    /// This text changes when a value arrives or is deleted, and when values can be shown.
+    [[nodiscard]] std::string describe_revision() const {
+        std::string text = is_current ? "current" : "old";
+        for (const auto number : {count, cleared, missing, deleted_up_to.value})
+            text += ' ' + std::to_string(number);
+        return text;
+    }
 };
 
 }  // namespace private_data

@@ -18,11 +18,8 @@ constexpr std::size_t kKeptExtractsMax = 4;
 
 std::string describe_inputs(const Publication& publication, const engine::View& node) {
     const auto day = publication.contract->utc_offset.day_of(node.now);
-    auto text = fmt::format("{} {}", node.tip->id().hex(), day);
-    if (const auto& values = node.private_values)
-        text += fmt::format(" {} {} {} {}", values->count, values->cleared, values->missing,
-                            values->deleted_up_to.value);
-    return text;
+    return fmt::format("{} {} {}", node.tip->id().hex(), day,
+                       node.private_values ? node.private_values->describe_revision() : "");
 }
 
 std::shared_ptr<const ExtractOrError> ExtractCache::find_or_make(const Publication& publication,

@@ -24,19 +24,6 @@ namespace {
 /// The names of these decisions begin with it, and that of no contract does.
 constexpr const char* kDecisionPrefix = "published:";
 
-/// Returns the decision that has switched the view on.  That of an admin ends when the node joins
-/// another organisation than the admin's.
-std::optional<private_data::Acceptance> find_decision(const engine::View& node,
-                                                      const ViewName& name) {
-    if (node.acceptances == nullptr) return std::nullopt;
-    auto saved = node.acceptances->find(name_decision(name));
-    if (!saved || !saved->is_accepted) return std::nullopt;
-    const auto own = api::find_node_wallet(node);
-    if (!own || own->revoked || (own->staff && !api::find_colleague(node, saved->manager)))
-        return std::nullopt;
-    return saved;
-}
-
 const char* name_state(State state) {
     switch (state) {
         case State::off: return "off";
@@ -54,6 +41,17 @@ std::string ViewName::path() const {
 
 std::string name_decision(const ViewName& name) {
     return kDecisionPrefix + base::hex(base::sha256(name.path()));
+}
+
+std::optional<private_data::Acceptance> find_decision(const engine::View& node,
+                                                      const ViewName& name) {
+    if (node.acceptances == nullptr) return std::nullopt;
+    auto saved = node.acceptances->find(name_decision(name));
+    if (!saved || !saved->is_accepted) return std::nullopt;
+    const auto own = api::find_node_wallet(node);
+    if (!own || own->revoked || (own->staff && !api::find_colleague(node, saved->manager)))
+        return std::nullopt;
+    return saved;
 }
 
 State Offer::find_state(const engine::View& node) const {
@@ -99,7 +97,7 @@ void suspend_views(const std::string& home) {
     for (const auto& [name, item] : loose::members_or_none(saved)) {
         if (!name.starts_with(kDecisionPrefix) || item.members() == nullptr) continue;
         auto suspended = item;
-        suspended.set("token", "restored");  // no version of a contract has it
+        suspended.set("token", kRestoredToken);
         suspended.erase("renewable");
         decisions.set(name, std::move(suspended));
     }

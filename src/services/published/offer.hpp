@@ -8,6 +8,7 @@
 
 #include "base/json.hpp"
 #include "engine/view.hpp"
+#include "private_data/acceptances.hpp"
 #include "registers/register.hpp"
 
 namespace published {
@@ -21,6 +22,14 @@ struct ViewName {
 
 /// Returns the name of its switch in private_data::Acceptances.
 std::string name_decision(const ViewName& name);
+
+/// A restore gives each decision this token, which no version of a contract has.
+inline constexpr const char* kRestoredToken = "restored";
+
+/// Returns the decision that has switched the view on.  That of an admin ends when the node joins
+/// another organisation than the admin's.
+std::optional<private_data::Acceptance> find_decision(const engine::View& node,
+                                                      const ViewName& name);
 
 /// `outdated` is off, because the offer was switched on before a related change or a restore.
 enum class State : std::uint8_t { off, outdated, on };
@@ -45,8 +54,8 @@ std::optional<std::string> find_node_obstacle(const engine::View& node);
 /// takes as long for a view that is off as for one that does not exist.
 bool may_be_on(const engine::View& node, const ViewName& name);
 
-/// Leaves the published views off until a manager decides again.  Call it before the API opens.
-/// Throws std::system_error if the disk fails.
+/// Leaves the published views and the check page off until a manager decides again.  Call it before
+/// the API opens. Throws std::system_error if the disk fails.
 void suspend_views(const std::string& home);
 
 }  // namespace published

@@ -50,6 +50,7 @@ class DeclaredCertificate {
     [[nodiscard]] const std::string& title() const { return declared_.title; }
     [[nodiscard]] std::string singular() const { return contract_->table(collection_).singular; }
     [[nodiscard]] bool is_owned() const { return contract_->table(collection_).is_owned; }
+    [[nodiscard]] const std::vector<std::string>& issuer_roles() const { return declared_.roles; }
     /// `wallet` is an answer of /v1/wallets.  `organisation` is empty unless `is_owned`.
     [[nodiscard]] bool may_sign(const base::Json& wallet, const std::string& organisation) const;
     /// Returns the conditions of `while`.

@@ -11,7 +11,6 @@
 #include "certificates/transcript_publisher.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
-#include "client/private_values.hpp"
 #include "jose/value_jwe.hpp"
 
 namespace certificates {
@@ -58,16 +57,6 @@ bool is_certificate_id(std::string_view id) {
 
 bool is_key_id(std::string_view kid) {
     return base::base64url_decode(kid).value_or("").size() == sizeof(base::Hash);
-}
-
-bool lacks_private_value(const Json& certificate) {
-    const auto is_missing = [](const Json& value) {
-        const auto missing = registers::Missing::from_marker(value);
-        return missing && missing->cause != registers::Cause::erased;
-    };
-    const auto& parts = base::loose::member_or_null(certificate, "credential");
-    return std::ranges::any_of(base::loose::items_or_none(parts), is_missing) ||
-           std::ranges::any_of(members_of(certificate), is_missing, &base::JsonMember::value);
 }
 
 std::optional<CredentialFile> CredentialFile::of_link(const std::string& id, const Json& file,
@@ -132,25 +121,20 @@ Publication::Summary Publication::write(const std::vector<Site>& sites) {
 
 void Publication::read(const std::string& collection, const RecordSelection& selection,
                        const std::function<void(ListedRecord)>& visit, Values values) {
-    if (request_record_count(node_, collection) == 0) return;
-    auto listed = std::make_shared<registers::Table>(*request_collection(node_, collection));
-    // A condition can name an optional column that no record has had yet.
-    for (const auto& condition : selection.conditions)
-        if (!listed->find(condition.column)) listed->columns.push_back({condition.column});
-    RecordReader reader{node_, listed, wallet_};
-    if (values == Values::only_public) reader.skip_private_values();
-    bool has_private = listed->has_private();
-    const auto require_access = [&] {
-        if (values == Values::all && has_private && !reader.can_read_private())
-            throw RefusedError{reader.note()};
-    };
-    require_access();
-    reader.read(selection, [&](ListedRecord record) {
+    const auto note = [&](ListedRecord record) {
         summary_.last_change = std::max(summary_.last_change, record.height);
-        has_private = has_private || has_digests(record.stored);
         visit(std::move(record));
-    });
-    require_access();  // The reader continues without private values if it loses the access.
+    };
+    reader().read(collection, selection, note, values);
+}
+
+void Publication::require_signing_time() {
+    if (!signing_time_) return;
+    const auto now = node_.clock().steady_now();
+    if (!signing_end_) signing_end_ = now + *signing_time_;
+    if (now <= *signing_end_) return;
+    summary_.has_unsigned = true;
+    throw RefusedError{"The next run continues with it."};
 }
 
 std::string Publication::read_credential(const CredentialFile& file) const {

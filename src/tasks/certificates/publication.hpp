@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "certificates/site_directory.hpp"
+#include "certificates/site_reader.hpp"
 #include "certificates/sites.hpp"
 #include "certificates/unknown_certificates.hpp"
 #include "client/node.hpp"
@@ -23,8 +24,6 @@ namespace certificates {
 
 bool is_certificate_id(std::string_view id);
 bool is_key_id(std::string_view kid);
-/// Returns whether a private value of a certificate's record has not reached the node.
-bool lacks_private_value(const base::Json& certificate);
 
 /// The encrypted file to which the link of a certificate leads.
 struct CredentialFile {
@@ -44,7 +43,7 @@ class Publication {
         std::int64_t outdated = 0;
         std::int64_t expired = 0;
         std::int64_t withdrawn = 0;
-        std::int64_t last_change = 0;             // height of the newest record that was used
+        std::int64_t last_change = 0;             // height of the newest record that has mattered
         std::int64_t complete_until = INT64_MAX;  // a height below all that are `postponed`
         std::map<std::string, Reasons> left_out;  // by Site::record_action
         Reasons postponed;                        // a later run can sign them
@@ -52,8 +51,9 @@ class Publication {
         std::map<std::string, int> invalid_keys;  // numbers of listed certificates by thumbprint
         std::vector<std::int64_t> false_pins;     // heights
         std::vector<std::string> undelivered;     // if there is one, no file was deleted
+        std::map<std::string, std::int64_t> outdated_by_table;  // of declared certificates
+        bool has_unsigned = false;                              // see `limit_signing`
     };
-    enum class Values { all, only_public };
 
     /// `wallet` may be null, as for RecordReader, unless a site is that of a declared certificate.
     Publication(client::Node node, jose::Signer* wallet, SiteDirectory& directory);
@@ -61,6 +61,8 @@ class Publication {
     /// Withdraws a certificate that only the site knows.  Call it before `write`.  Throws
     /// UsageError.
     void withdraw_unknown(const std::string& id);
+    /// `write` then postpones the certificates that it has not signed this long after the first.
+    void limit_signing(client::Clock::Duration time) { signing_time_ = time; }
     /// Call it once, with sites that have one address.  The withdrawals are written before the
     /// certificates are read, so that no record, pin or lost role can prevent their publication.
     /// Throws RefusedError if the user may not read the private values or sign.
@@ -70,6 +72,8 @@ class Publication {
 
     void read(const std::string& collection, const client::RecordSelection& selection,
               const std::function<void(client::ListedRecord)>& visit, Values values = Values::all);
+    /// Throws RefusedError if the time of `limit_signing` is over.
+    void require_signing_time();
     /// Returns an empty text if the file is missing or damaged.
     [[nodiscard]] std::string read_credential(const CredentialFile& file) const;
     void write_credential(const CredentialFile& file, const std::string& credential);
@@ -85,6 +89,7 @@ class Publication {
     [[nodiscard]] bool was_outdated(const std::string& id) const;
 
     [[nodiscard]] const client::Node& node() const { return node_; }
+    [[nodiscard]] SiteReader reader() const { return {node_, wallet_}; }
     [[nodiscard]] const std::string& network() const { return network_; }
     [[nodiscard]] jose::Signer& wallet() const { return *wallet_; }
     [[nodiscard]] SiteDirectory& directory() const { return directory_; }
@@ -110,6 +115,8 @@ class Publication {
     std::set<std::string> outdated_;
     std::set<std::string> outdated_before_;
     bool is_behind_ = false;  // the node lacks the block at which that list has last changed
+    std::optional<client::Clock::Duration> signing_time_;
+    std::optional<client::Clock::Instant> signing_end_;
     Summary summary_;
 };
 

@@ -37,27 +37,44 @@ std::string explain_missing_role(const Node& node, jose::Signer& wallet,
         base::quote_json(text_of(member, "name")));
 }
 
-}  // namespace
-
-base::Json::Array list_left_out(const Publication::Reasons& left_out) {
+/// Returns as many of the ids as the record can have.
+base::Json::Array list_left_out(const Publication::Summary& summary, const Site& site) {
     constexpr std::size_t kLeftOutMax = 50;  // the limit of contracts/certificates.jot
     base::Json::Array ids;
-    for (const auto& entry : left_out)
-        if (ids.size() < kLeftOutMax) ids.emplace_back(entry.first);
+    if (summary.left_out.contains(site.record_action))
+        for (const auto& entry : summary.left_out.at(site.record_action))
+            if (ids.size() < kLeftOutMax) ids.emplace_back(entry.first);
     return ids;
 }
 
-void record_publication(const Node& node, jose::Signer& wallet, const std::string& name,
-                        std::int64_t height, const base::Json::Array& left_out) {
-    const auto action =
-        base::Json::object({{"action", name}, {"block", height}, {"left_out", left_out}});
+}  // namespace
+
+std::vector<base::Json> list_due_records(const std::vector<Site>& sites,
+                                         const Publication::Summary& summary, std::int64_t height) {
+    std::vector<base::Json> actions;
+    for (const Site& site : sites) {
+        const auto* published = site.record.find("published");
+        const auto left_out = list_left_out(summary, site);
+        const bool is_due =
+            !published || list_of(*published, "left_out") != left_out ||
+            site.published_height() < std::min(summary.last_change, summary.complete_until);
+        if (is_due && !site.is_retired())
+            actions.push_back(
+                base::Json::object({{"action", site.record_action},
+                                    {"block", std::min(height, summary.complete_until)},
+                                    {"left_out", left_out}}));
+    }
+    return actions;
+}
+
+void record_publication(const Node& node, jose::Signer& wallet, const base::Json& action) {
     try {
         const auto submission = submit_or_propose(wallet, node, {action});
         wait_until_saved(node, submission.id, kBlockWaitSeconds);
     } catch (const RefusedError& why) {
         throw RefusedError{
             std::string{"The site is written, but the ledger does not say so yet. "} + why.what() +
-            explain_missing_role(node, wallet, name)};
+            explain_missing_role(node, wallet, text_of(action, "action"))};
     }
 }
 

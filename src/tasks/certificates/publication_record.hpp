@@ -2,7 +2,7 @@
 // Records in the ledger that a site was published.
 #pragma once
 #include <cstdint>
-#include <string>
+#include <vector>
 
 #include "base/json.hpp"
 #include "certificates/publication.hpp"
@@ -11,11 +11,12 @@
 
 namespace certificates {
 
-/// Returns as many of the ids as the record can have.
-base::Json::Array list_left_out(const Publication::Reasons& left_out);
+/// Returns the actions for the sites whose record lacks something of this run.  `height` is that of
+/// the node before the run, so the site has at least the changes up to that block.
+std::vector<base::Json> list_due_records(const std::vector<Site>& sites,
+                                         const Publication::Summary& summary, std::int64_t height);
 
-/// Submits the action `name`, and waits until it is saved.  Throws RefusedError.
-void record_publication(const client::Node& node, jose::Signer& wallet, const std::string& name,
-                        std::int64_t height, const base::Json::Array& left_out);
+/// Submits one of these actions, and waits until it is saved.  Throws RefusedError.
+void record_publication(const client::Node& node, jose::Signer& wallet, const base::Json& action);
 
 }  // namespace certificates

@@ -75,13 +75,6 @@ std::set<std::string> write_signer_keys(const Publication& publication,
 RecordPublisher::RecordPublisher(Publication& publication, const Site& site)
     : publication_{publication}, site_{site}, declared_{site.declared.value()} {}
 
-RecordSelection RecordPublisher::select_own() const {
-    RecordSelection selection;
-    if (declared_.is_owned())
-        selection.conditions.push_back({"owner", registers::Operator::eq, site_.organisation});
-    return selection;
-}
-
 void RecordPublisher::read_withdrawals() {
     const auto add = [this](const ListedRecord& record) {
         const auto index = number_of(record.stored, "index");
@@ -90,8 +83,8 @@ void RecordPublisher::read_withdrawals() {
         if (text_of(record.stored, "state") == "withdrawn")
             publication_.add_withdrawal(record.key, number_of(record.stored, "withdrawn_at"));
     };
-    publication_.read(declared_.issued_collection(), select_own(), add,
-                      Publication::Values::only_public);
+    publication_.read(declared_.issued_collection(), select_certificates(site_), add,
+                      Values::only_public);
     reserved_ = publication_.unknown().reserve_indexes(name_status_list(site_), indexes_);
 }
 
@@ -114,8 +107,7 @@ void RecordPublisher::write_status_list() {
 void RecordPublisher::publish(const std::set<std::string>& signers) {
     require_own_node();
     std::vector<ListedRecord> issued;
-    auto selection = select_own();
-    selection.where = {{"state", "issued"}};
+    const auto selection = select_certificates(site_, "issued");
     publication_.read(declared_.issued_collection(), selection, [&](ListedRecord record) {
         if (const auto file = find_credential_file(record))
             publication_.unknown().claim_file(file->name);
@@ -128,9 +120,8 @@ void RecordPublisher::publish(const std::set<std::string>& signers) {
         else if (indexes_.contains(record.key))  // Otherwise it is newer than the status list.
             issued.push_back(std::move(record));
     });
-    read_sources(issued);
-    read_row_parents(issued);
-    for (const auto& one : issued) add_issued(one, signers);
+    const CertificateReview review{publication_.reader(), site_, issued};
+    for (const auto& one : issued) add_issued(one, review, signers);
     is_published_ = true;
     write_status_list();
 }
@@ -144,113 +135,48 @@ void RecordPublisher::require_own_node() const {
             site_.organisation + ". Use one of its nodes."};
 }
 
-void RecordPublisher::read_sources(const std::vector<ListedRecord>& issued) {
-    std::set<std::string> with_private;
-    for (const auto& one : issued) with_private.merge(declared_.list_private_tables(one.stored));
-    // The second round reads the records that those of the first one refer to.
-    for (int round = 0; round < 2; ++round) {
-        std::map<std::string, RecordSelection> missing;  // by collection
-        for (const auto& one : issued)
-            for (const auto& [key, digests] : declared_.show(one.stored, records_).sources)
-                if (!records_.contains(key)) missing[key.collection].keys.push_back(key.key);
-        if (const auto own = missing.find(declared_.collection()); own != missing.end())
-            own->second.with_derived = !declared_.find_stated_column().empty();
-        for (const auto& one : missing) {
-            const auto keep = [&](const ListedRecord& record) {
-                records_[{one.first, record.key}] = record;
-            };
-            using enum Publication::Values;
-            publication_.read(one.first, one.second, keep,
-                              with_private.contains(one.first) ? all : only_public);
-        }
-    }
-    RecordSelection selection{.conditions =
-                                  declared_.conditions(publication_.node().clock().now())};
-    for (const auto& one : issued) selection.keys.push_back(text_of(one.stored, "record"));
-    const auto add = [this](const ListedRecord& record) {
-        if (!declared_.is_owned() ||
-            base::loose::text_or_empty(record.stored, "owner") == site_.organisation)
-            certifiable_.insert(record.key);
-    };
-    if (!issued.empty())
-        publication_.read(declared_.collection(), selection, add, Publication::Values::only_public);
-}
-
-void RecordPublisher::read_row_parents(const std::vector<ListedRecord>& issued) {
-    const auto collection = declared_.row_collection();
-    RecordSelection selection{.conditions =
-                                  declared_.row_conditions(publication_.node().clock().now())};
-    for (const auto& one : issued)
-        for (const auto& row : list_linked_rows(one.stored))
-            if (row.collection == collection) selection.keys.push_back(row.key);
-    const auto add = [&](const ListedRecord& row) {
-        row_parents_[{collection, row.key}] = declared_.find_row_parent(row.stored);
-    };
-    if (!selection.keys.empty())
-        publication_.read(collection, selection, add, Publication::Values::only_public);
-}
-
-bool RecordPublisher::has_valid_rows(const Json& issued) const {
-    std::set<ledger::RecordKey> seen;
-    return std::ranges::all_of(list_linked_rows(issued), [&](const ledger::RecordKey& row) {
-        return seen.insert(row).second && row_parents_.contains(row) &&
-               row_parents_.at(row) == text_of(issued, "record");
-    });
-}
-
-bool RecordPublisher::has_other_last_day(const ListedRecord& issued) {
-    const auto column = declared_.find_stated_column();
-    const auto record = records_.find({declared_.collection(), text_of(issued.stored, "record")});
-    if (column.empty() || record == records_.end()) return false;
-    const auto& cells = record->second.cells;
-    const auto cause = cells.find_cause(column);
-    if (!cause)
-        return !declared_.agrees_with_day(issued.stored, cells.text(column),
-                                          publication_.node().clock().now());
-    if (!registers::is_only_unread(*cause)) return true;  // the day may have passed
-    auto& undelivered = publication_.summary().undelivered;
-    if (undelivered.empty() || undelivered.back() != issued.key) undelivered.push_back(issued.key);
-    return publication_.was_outdated(issued.key);
-}
-
-// Compares values, not digests: a value that was submitted again has a new digest.  One that is
-// erased or not delivered counts as changed.  A certificate that is out of date has no file, so an
-// erased value also leaves the site.
-void RecordPublisher::add_issued(const ListedRecord& issued, const std::set<std::string>& signers) {
-    const auto content = declared_.show(issued.stored, records_);
-    const auto shown = issued.cells.to_record();
-    const bool is_undelivered = lacks_private_value(shown);
-    const bool has_changed = is_undelivered ? publication_.was_outdated(issued.key)
-                                            : member_of(shown, "shows") != Json{content.hash()};
-    if (is_undelivered) publication_.summary().undelivered.push_back(issued.key);
-    if (has_changed || has_other_last_day(issued) || !content.is_as_signed(issued.stored) ||
-        !has_valid_rows(issued.stored) || !certifiable_.contains(text_of(issued.stored, "record")))
+// A certificate that is out of date has no file, so an erased value also leaves the site.
+void RecordPublisher::add_issued(const ListedRecord& issued, const CertificateReview& review,
+                                 const std::set<std::string>& signers) {
+    const auto result = review.review(issued);
+    auto& summary = publication_.summary();
+    const bool is_undecided = result.lacks_own_values || result.lacks_last_day;
+    if (is_undecided) summary.undelivered.push_back(issued.key);
+    if (result.is_outdated || (is_undecided && publication_.was_outdated(issued.key)))
         publication_.add_outdated(issued.key);
-    if (!publication_.is_outdated(issued.key)) {
-        if (!is_undelivered && !write_credential(issued, content, signers)) return;
+    if (publication_.is_outdated(issued.key)) {
+        ++summary.outdated_by_table[declared_.collection()];
+        summary.last_change = std::max(summary.last_change, result.last_change);
+    } else {
+        if (!result.lacks_own_values &&
+            !write_credential(issued, result.content, review.records(), signers))
+            return;
         if (find_expiry(issued.stored, declared_.contract()).value_or(INT64_MAX) <=
             publication_.node().clock().now().seconds)
-            ++publication_.summary().expired;
+            ++summary.expired;
     }
     publication_.list(issued.key, declared_.issued_collection() + '/' + issued.key);
 }
 
 bool RecordPublisher::write_credential(const ListedRecord& issued, const ShownContent& content,
+                                       const SourceRecords& records,
                                        const std::set<std::string>& signers) {
     const auto file = find_credential_file(issued);
     if (!file) return leave_out(issued.key, "Its link is not valid.");
     if (!fits_one_proof(content, declared_.contract().has_parts))
         return leave_out(issued.key, "Its records do not fit into one proof.");
     auto credential = publication_.read_credential(*file);
-    const auto reveals_key = [this](const auto& source) {
-        return records_.contains(source.first) && has_file_key(records_.at(source.first).stored);
+    const auto reveals_key = [&records](const auto& source) {
+        return records.contains(source.first) && has_file_key(records.at(source.first).stored);
     };
     if (credential.empty() && std::ranges::any_of(content.sources, reveals_key))
         return leave_out(issued.key,
                          "Its proof would reveal the key of a file that is not private.");
     try {
-        if (!is_current_credential(credential, site_, signers))
-            credential = sign_record_credential(publication_, site_, issued, content, records_);
+        if (!is_current_credential(credential, site_, signers)) {
+            publication_.require_signing_time();
+            credential = sign_record_credential(publication_, site_, issued, content, records);
+        }
     } catch (const RefusedError& why) {
         auto& summary = publication_.summary();
         summary.postponed[issued.key] = why.what();

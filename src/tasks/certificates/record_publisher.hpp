@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "certificates/certificate_review.hpp"
 #include "certificates/publication.hpp"
 
 namespace certificates {
@@ -28,27 +29,18 @@ class RecordPublisher {
     void publish(const std::set<std::string>& signers);
 
   private:
-    [[nodiscard]] client::RecordSelection select_own() const;
     void require_own_node() const;
-    void read_sources(const std::vector<client::ListedRecord>& issued);
-    void read_row_parents(const std::vector<client::ListedRecord>& issued);
-    /// Returns whether each linked row is named once, belongs to the record and meets `where`.
-    [[nodiscard]] bool has_valid_rows(const base::Json& issued) const;
-    /// A day that this wallet or this node cannot read leaves the certificate as it was.
-    bool has_other_last_day(const client::ListedRecord& issued);
-    void add_issued(const client::ListedRecord& issued, const std::set<std::string>& signers);
+    void add_issued(const client::ListedRecord& issued, const CertificateReview& review,
+                    const std::set<std::string>& signers);
     /// Returns false if it has postponed the certificate, or left it out.
     bool write_credential(const client::ListedRecord& issued, const ShownContent& content,
-                          const std::set<std::string>& signers);
+                          const SourceRecords& records, const std::set<std::string>& signers);
     bool leave_out(const std::string& id, const char* reason);
 
     Publication& publication_;
     const Site& site_;
     const DeclaredCertificate& declared_;
     std::map<std::string, std::int64_t> indexes_;  // in the status list, by id
-    SourceRecords records_;
-    std::set<std::string> certifiable_;  // keys of the issuer's records that meet `while`
-    std::map<ledger::RecordKey, std::string> row_parents_;  // of the rows that meet `where`
     UnknownCertificates::Statuses reserved_;
     bool is_published_ = false;
 };

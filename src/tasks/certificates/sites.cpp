@@ -46,7 +46,17 @@ std::string explain_missing_site(const std::vector<DeclaredCertificate>& declare
 
 std::string Site::address() const { return text_of(record, "url"); }
 
-std::vector<Site> find_sites(const Node& node, const std::vector<DeclaredCertificate>& declared,
+std::int64_t Site::published_height() const {
+    return base::loose::number_or(base::loose::member_or_null(record, "published"), "height", 0);
+}
+
+std::string find_organisation(const Node& node, const jose::Signer* wallet) {
+    const auto member =
+        wallet ? node.find("/v1/wallets/" + base::text(wallet->key().id())) : std::nullopt;
+    return base::loose::text_or_empty(member.value_or(Json{}), "organisation");
+}
+
+std::vector<Site> list_sites(const Node& node, const std::vector<DeclaredCertificate>& declared,
                              const std::string& organisation) {
     std::vector<Site> sites;
     if (auto site =
@@ -62,6 +72,12 @@ std::vector<Site> find_sites(const Node& node, const std::vector<DeclaredCertifi
         site->declared = one;
         sites.push_back(std::move(*site));
     }
+    return sites;
+}
+
+std::vector<Site> find_sites(const Node& node, const std::vector<DeclaredCertificate>& declared,
+                             const std::string& organisation) {
+    auto sites = list_sites(node, declared, organisation);
     if (sites.empty()) throw RefusedError{explain_missing_site(declared, organisation)};
     return sites;
 }

@@ -2,6 +2,7 @@
 // Finds the sites that the ledger describes.  Each kind of certificate has one for each issuer, and
 // those with the same address share a directory.
 #pragma once
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -22,10 +23,19 @@ struct Site {
     std::optional<DeclaredCertificate> declared = {};  // the site of transcripts has none
 
     [[nodiscard]] std::string address() const;
+    /// Returns the block up to which the ledger calls the site complete, or 0.
+    [[nodiscard]] std::int64_t published_height() const;
+    [[nodiscard]] bool is_retired() const { return declared && declared->contract().is_retired; }
 };
 
-/// Returns the sites of the network and those of the organisation, which may be empty.  Throws
-/// RefusedError if there is none.
+/// Returns an empty text if the wallet is null or belongs to none.
+std::string find_organisation(const client::Node& node, const jose::Signer* wallet);
+
+/// Returns the sites of the network and those of the organisation, which may be empty.
+std::vector<Site> list_sites(const client::Node& node,
+                             const std::vector<DeclaredCertificate>& declared,
+                             const std::string& organisation);
+/// Does the same, but throws RefusedError if there is none.
 std::vector<Site> find_sites(const client::Node& node,
                              const std::vector<DeclaredCertificate>& declared,
                              const std::string& organisation);

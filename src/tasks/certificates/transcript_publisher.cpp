@@ -58,7 +58,7 @@ void TranscriptPublisher::read_withdrawals() {
         write_key(value);
     };
     publication_.read("certificates", {.where = {{"state", "withdrawn"}}}, add,
-                      Publication::Values::only_public);
+                      Values::only_public);
 }
 
 void TranscriptPublisher::publish() {

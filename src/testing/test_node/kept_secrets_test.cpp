@@ -74,8 +74,8 @@ TEST_F(StayingSignedIn, ends_with_a_deletion_and_a_logout) {
     ticket = deposit();
     const auto& alice = node.user("alice");
     const auto login = client::log_in(alice.key, alice.node, {"sessions"});
-    client::Credential{alice.node, client::text_of(login, "access_token")}
-        .post("/v1/logout", base::Json::object({{"wallet", alice.wallet()}}));
+    client::Credential{alice.node, client::text_of(login, "access_token")}.post(
+        "/v1/logout", base::Json::object({{"wallet", alice.wallet()}}));
     EXPECT_FALSE(resumes(ticket));
 }
 

@@ -128,6 +128,8 @@ UNTESTED = {("GET", "/v1/disclosures/{transaction}"), EVENTS,
 UNTESTED |= {("GET", "/v1/inbox/entries/{entry}"), ("GET", "/v1/inbox/entries/{entry}/files/{index}")}
 UNTESTED.add(("GET", "/published/{table}/{view}/{picture}"))  # faculty_template_test.py has a gallery
 UNTESTED.add(("GET", "/v1/peer"))  # tunnel_route_test.py has a client for WebSockets
+# check_page_test.py has certificates.
+UNTESTED |= {(method, path) for method, path in description.operations if "/check" in path} - {("GET", "/v1/check-page")}
 # The tests in sign_on/ have the provider that these need.
 UNTESTED |= {(method, path) for method, path in description.operations if path.startswith("/v1/sign-on")}
 # service_accounts_test.py, plain_api_test.py and published_views_test.py have the accounts and views that these need.

@@ -15,7 +15,7 @@ from signin import Wallet, call
 MARKER = "Marker of a public member"
 OPEN = {"/", "/app/main.css", "/app/pages.css", "/app/{script}", "/docs", "/docs/style.css", "/docs/{document}",
         "/healthz", "/readyz", "/v1/openapi.json", "/v1/errors/{code}", "/announce", "/v1/welcome", "/v1/peer",
-        "/v1/login/resume",
+        "/v1/login/resume", "/check", "/check/{file}", "/.well-known/jwt-vc-issuer/check",
         "/v1/login/challenge", "/v1/login", "/v1/login/jwks.json", "/v1/browser/enter", "/v1/files/{file}",
         "/v1/torrents", "/v1/torrents/{file}", "/v1/organisation-requests", "/v1/organisation-requests/{request}",
         "/published/{table}/{view}", "/published/{table}/{view}/{picture}",

@@ -3,7 +3,7 @@
 import type {CertificateSite, Row} from "jotchain/types";
 import {t} from "../texts";
 import {requestKind} from "./declared";
-import {readSiteAt} from "./site";
+import {readSiteAt} from "./site_place";
 import {type Certificate, findLink, mayReadIssued, placeOf, readIssuedFor} from "./status";
 import {loadCertifiedTexts} from "./texts";
 

@@ -8,7 +8,8 @@ import {isInTerminal} from "../state/session";
 import {t} from "../texts";
 import {Heading} from "../ui/basics";
 import {linkWithin} from "./kind";
-import {NoSiteNote, type SitePlace} from "./site";
+import {NoSiteNote} from "./site";
+import type {SitePlace} from "./site_place";
 
 /** The node has accepted the certificate.  Its page opens when `saved` is fulfilled. */
 export type Accepted = {id: string; saved?: Promise<unknown>};

@@ -21,7 +21,8 @@ import {Loaded} from "../widgets/loaded";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {requestKind} from "./declared";
 import {EndNote} from "./end_note";
-import {NoSiteNote, readSiteAt} from "./site";
+import {NoSiteNote} from "./site";
+import {readSiteAt} from "./site_place";
 import {
   type KindProps,
   describeObstacle,

@@ -3,7 +3,7 @@
 // its records, and the university has transcripts.
 import type {Row} from "jotchain/types";
 import type {ComponentChildren as Children, VNode} from "preact";
-import type {SitePlace} from "./site";
+import type {SitePlace} from "./site_place";
 import type {CommonTexts} from "./texts/en";
 
 export type Status = keyof CommonTexts["states"];

@@ -27,7 +27,7 @@ import type {Kind, Opened} from "./kind";
 import {CertificatePages, Locked} from "./list";
 import {RecordPaper, wordingOf} from "./record_paper";
 import {numberOf} from "./rows";
-import {readSiteAt} from "./site";
+import {readSiteAt} from "./site_place";
 import {
   type KindProps,
   addStatus,

@@ -4,7 +4,8 @@ import type {ComponentChildren as Children, VNode} from "preact";
 import {formatDay} from "../texts/format";
 import {QrCode} from "../ui/qr_code";
 import {Rosette} from "../ui/rosette";
-import {type SitePlace, useLogo} from "./site";
+import {useLogo} from "./site";
+import type {SitePlace} from "./site_place";
 import type {CommonTexts} from "./texts/en";
 
 export type Issue = {id: string; link: string; by: string; time: number};

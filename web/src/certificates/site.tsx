@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The website on which anyone checks certificates, and the name and logo of their issuer.
 import {isSiteUrl} from "jotchain/credential";
-import type {Action, CertificateSite, Row} from "jotchain/types";
+import type {Action, CertificateSite} from "jotchain/types";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {save} from "../state/changes";
@@ -16,26 +16,13 @@ import {Button, Copyable, Note} from "../ui/basics";
 import {Field} from "../ui/field";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {RecordBadge} from "../widgets/values";
+import {useCheckPage} from "./check_page";
+import {CheckPageState, SwitchButtons, isServed} from "./check_switch";
 import {isLogo, shrinkLogo} from "./logo";
+import {type SitePlace, readSiteAt} from "./site_place";
 import type {CommonTexts} from "./texts/en";
 
-/** Where the ledger has a site.  `sites` and `logos` are collections, and both have `key`. */
-export type SitePlace = {
-  sites: string;
-  logos: string;
-  key: string;
-  actions: {setSite: string; setLogo: string};
-  /** The address of the page that shows the site. */
-  page: string;
-  usualName: string;
-  /** Says who can set the site, to a user who cannot. */
-  advice: string;
-  texts: CommonTexts;
-};
 type SiteProps = {place: SitePlace; site?: CertificateSite};
-
-export const readSiteAt = ({sites, key}: SitePlace): Promise<Row<CertificateSite> | null> =>
-  readRecord<CertificateSite>(sites, key);
 
 export function useLogo({logos, key}: SitePlace): string {
   // A network from before logos lacks their collection.
@@ -133,16 +120,26 @@ const SetButton = ({place, site}: SiteProps): VNode | null =>
     </Button>
   );
 
-export const NoSiteNote = ({place}: SiteProps): VNode => (
-  <Note kind="warn" title={place.texts.noSite} buttons={<SetButton place={place} />}>
-    {place.texts.siteNeeded} {!mayCall(place.actions.setSite) && place.advice}
-  </Note>
-);
+export function NoSiteNote({place}: SiteProps): VNode {
+  const page = useCheckPage().data;
+  const buttons = (
+    <>
+      {page && <SwitchButtons place={place} page={page} />}
+      <SetButton place={place} />
+    </>
+  );
+  return (
+    <Note kind="warn" title={place.texts.noSite} buttons={buttons}>
+      {place.texts.siteNeeded} {!mayCall(place.actions.setSite) && place.advice}
+    </Note>
+  );
+}
 
 export function SiteSection({place}: SiteProps): VNode | null {
   const {texts, sites, key} = place;
   const {data: row} = useQuery([sites], () => readSiteAt(place), [key]);
   const logo = useLogo(place);
+  const page = useCheckPage().data;
   if (row === undefined) return null;
   if (row === null)
     return (
@@ -160,12 +157,23 @@ export function SiteSection({place}: SiteProps): VNode | null {
       <p>
         <bdi>{name}</bdi> · <bdi>{url}</bdi>
       </p>
-      <p class="hint">
-        {published && `${texts.publishedAt(formatTime(published.time))} `}
-        {texts.howToPublish}
-      </p>
-      <Copyable text="jotchain site certificates" />
-      <SetButton place={place} site={row.value} />
+      {page && isServed({site: row.value, page}) ? (
+        <div class="after">
+          <CheckPageState place={place} site={row.value} page={page} />
+        </div>
+      ) : (
+        <>
+          <p class="hint">
+            {published && `${texts.publishedAt(formatTime(published.time))} `}
+            {texts.howToPublish}
+          </p>
+          <Copyable text="jotchain site certificates" />
+        </>
+      )}
+      <div class="buttons after">
+        {page && <SwitchButtons place={place} site={row.value} page={page} />}
+        <SetButton place={place} site={row.value} />
+      </div>
     </section>
   );
 }

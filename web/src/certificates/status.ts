@@ -30,7 +30,7 @@ import {t} from "../texts";
 import {listAdmins} from "../widgets/values";
 import type {Listed} from "./kind";
 import {hasOtherResults} from "./results";
-import {type SitePlace, readSiteAt} from "./site";
+import {type SitePlace, readSiteAt} from "./site_place";
 
 export type KindProps = {kind: CertificateKind};
 /** `content` is what its members are now.  A withdrawn certificate has none. */
@@ -49,6 +49,7 @@ export function placeOf(kind: CertificateKind): SitePlace {
   return {
     ...kind,
     texts,
+    sources: listTopics(kind),
     key: issuer ?? "site",
     page: linkToCertified(kind),
     usualName: issuer ? nameOrganisation(issuer) : network.value.name,

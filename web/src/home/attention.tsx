@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the user should do next.
 import {useEffect} from "preact/hooks";
+import {certificateKinds} from "../state/certificates";
 import {notify} from "../state/events";
 import {
-  attention, isForMe, isManager, listUnanswered, listWaiting, me, organisations, status,
+  attention, isForMe, isManager, listUnanswered, listWaiting, looksAfterNode, mayCall, me,
+  organisations, status,
 } from "../state/network";
 import {describeWriteObstacle} from "../state/obstacle";
 import {useQuery} from "../state/query";
@@ -60,9 +62,14 @@ export function Attention({counts, isQuiet}: {counts: Counts; isQuiet: boolean})
   }, []);
   const missed = useQuery([":status"], async () =>
     status.value.warnings && (await import("./safety")).listSiteTasks(), [!status.value.warnings]);
+  const hasCertificates = certificateKinds.value.some(({actions}) =>
+    looksAfterNode() || mayCall(actions.issue)) || mayCall("issue_certificate");
+  const certified = useQuery([":check-page", ":final", ":status"], async (signal) => hasCertificates
+    ? (await import("../certificates/tasks")).listCertificateTasks(signal) : [], [hasCertificates]);
   const tasks = [...inbox.value?.listTasks() ?? [], ...listViewTasks(), ...listNetworkTasks(),
-    ...missed.data ?? [], ...template.value.useTasks?.(counts) ?? []];
-  if (isQuiet && tasks.length === 0) return null;
+    ...missed.data ?? [], ...certified.data ?? [], ...template.value.useTasks?.(counts) ?? []];
+  const isRestored = !!status.value.restore && looksAfterNode();  // it has a list of its own
+  if ((isQuiet || isRestored) && tasks.length === 0) return null;
   return <section>
     <h2>{t.home.attention}</h2>
     {tasks.length === 0 && <p class="under">{t.home.nothingToDo}</p>}

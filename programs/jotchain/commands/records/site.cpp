@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
 
-#include <algorithm>
-
-#include "base/loose_json.hpp"
 #include "certificates/publication.hpp"
 #include "certificates/publication_record.hpp"
 #include "cli/command_line.hpp"
@@ -66,41 +63,27 @@ void print_publication(const SiteOptions& options, const certificates::SiteDirec
                       sites.front().address()));
 }
 
-std::string find_organisation(const Node& node, const jose::Signer* wallet) {
-    const auto member =
-        wallet ? node.find("/v1/wallets/" + base::text(wallet->key().id())) : std::nullopt;
-    return base::loose::text_or_empty(member.value_or(base::Json{}), "organisation");
-}
-
 void publish_site(const SiteOptions& options) {
     const auto& node = options.common.node();
-    // This height is read first, so the site has at least the changes up to this block.
     const auto height = number_of(node.get("/v1/collections"), "height");
     const auto declared = certificates::DeclaredCertificate::request_all(node);
     auto wallet = declared.empty() ? nullptr : open_wallet(options.common);
-    auto sites = certificates::find_sites(node, declared, find_organisation(node, wallet.get()));
+    auto sites = certificates::find_sites(node, declared,
+                                          certificates::find_organisation(node, wallet.get()));
     certificates::SiteDirectory directory{options.directory,
                                           text_of(node.get("/v1/network"), "id")};
     sites = certificates::choose_sites(std::move(sites), options.address, directory);
     if (!wallet && !options.no_record) wallet = open_wallet(options.common);
     certificates::Publication publication{node, wallet.get(), directory};
     for (const auto& id : options.withdrawn) publication.withdraw_unknown(id);
-    auto summary = publication.write(sites);
+    const auto summary = publication.write(sites);
     print_publication(options, directory, summary, sites);
     if (!summary.undelivered.empty())
         throw RefusedError{"The site is not complete, and no file was deleted. Run this command "
                            "again when the values have arrived, or withdraw these certificates."};
-    for (const auto& site : sites) {
-        if (options.no_record || (site.declared && site.declared->contract().is_retired)) continue;
-        const auto* published = site.record.find("published");
-        const auto left_out = certificates::list_left_out(summary.left_out[site.record_action]);
-        if (!published ||
-            number_of(*published, "height") <
-                std::min(summary.last_change, summary.complete_until) ||
-            list_of(*published, "left_out") != left_out)
-            certificates::record_publication(node, *wallet, site.record_action,
-                                             std::min(height, summary.complete_until), left_out);
-    }
+    if (options.no_record) return;
+    for (const auto& action : certificates::list_due_records(sites, summary, height))
+        certificates::record_publication(node, *wallet, action);
 }
 
 }  // namespace

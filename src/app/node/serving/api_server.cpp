@@ -5,6 +5,7 @@
 #include "chain/genesis.hpp"
 #include "node/peers/join_report.hpp"
 #include "node/peers/network.hpp"
+#include "node/peers/swarm_options.hpp"
 #include "os/random.hpp"
 
 namespace node {
@@ -22,9 +23,10 @@ ApiServer::ApiServer(const Options& options, const store::DataDir& dir, EventQue
       key_{options.home, os::random_bytes(32)},
       certificate_{options, log} {}
 
-void ApiServer::open(Network& network, std::optional<base::KeyId> key) {
-    services_.emplace(options_, network, key, view_, info_, log_);
-    listen(&network);
+void ApiServer::open(Network& network, const std::shared_ptr<jose::Signer>& key) {
+    services_.emplace(options_, network, key ? std::optional{key->key().id()} : std::nullopt, view_,
+                      info_, log_);
+    listen(&network, key);
 }
 
 void ApiServer::open_for_status() {
@@ -33,7 +35,7 @@ void ApiServer::open_for_status() {
     if (chain::is_closed(*view()->genesis)) key_.write_file();  // the status needs it
 }
 
-void ApiServer::listen(Network* network) {
+void ApiServer::listen(Network* network, std::shared_ptr<jose::Signer> key) {
     http_.reset();
     options_.before_listening();
     http_ = std::make_unique<HttpApi>(
@@ -57,7 +59,9 @@ void ApiServer::listen(Network* network) {
                    options_.frame_origins,
                    options_.data_keys,
                    services_ ? services_->entries() : nullptr,
-                   network != nullptr ? &network->tunnels().bridge() : nullptr},
+                   network != nullptr ? &network->tunnels().bridge() : nullptr,
+                   std::move(key),
+                   find_tunnel_origin(options_)},
         queue_, view_, info_, metrics_, log_, heartbeat_);
     port_ = http_->port();
     if (options_.sign_on != nullptr) publish(api::NodeInfo{*info_.get()});

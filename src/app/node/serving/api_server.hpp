@@ -25,9 +25,9 @@ class ApiServer {
     ApiServer(const Options& options, const store::DataDir& dir, EventQueue& queue,
               logging::Logger& log, const Heartbeat& heartbeat);
 
-    /// `key` is that of the node's wallet.  Requires: a view and information about the node were
-    /// published, and the network exists until `close`.
-    void open(Network& network, std::optional<base::KeyId> key);
+    /// `key` is that of the node's wallet, or null.  Requires: a view and information about the
+    /// node were published, and the network exists until `close`.
+    void open(Network& network, const std::shared_ptr<jose::Signer>& key);
     /// Answers only `GET /v1/status` and `/healthz` until `open` is called.  The old states
     /// of a rebuild must not decide who may log in, or what a record contains.  Does nothing if the
     /// API is open.
@@ -59,7 +59,8 @@ class ApiServer {
     void refresh_certificate() { certificate_.refresh(); }
 
   private:
-    void listen(Network* network);  // without one, it answers only the status
+    /// Without a network, it answers only the status.
+    void listen(Network* network, std::shared_ptr<jose::Signer> key = {});
     void log_addresses(const char* event, const InviteLinks& links) const;
 
     const Options& options_;

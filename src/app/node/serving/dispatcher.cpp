@@ -23,6 +23,7 @@
 #include "inbox/inbox_api.hpp"
 #include "node/auth/logins.hpp"
 #include "node/auth/metrics_tokens.hpp"
+#include "node/checking/check_page_service.hpp"
 #include "node/peers/torrent_files.hpp"
 #include "node/serving/api_services.hpp"
 #include "node/serving/backup_downloads.hpp"
@@ -105,6 +106,13 @@ struct Dispatcher::Impl {
         options.sign_on == nullptr
             ? nullptr
             : std::make_unique<SignOnEndpoints>(*options.sign_on, queue, logins, view, info, log);
+    CheckPageService check_page{options.public_origin,
+                                {.directory = options.home + "/site",
+                                 .key = options.key,
+                                 .dispatch = std::bind_front(&Impl::dispatch_and_wait, this),
+                                 .view = view,
+                                 .info = info,
+                                 .log = log}};
 
     Impl(ApiOptions o, EventQueue& q, const base::Latest<engine::View>& v,
          const base::Latest<api::NodeInfo>& i, Metrics& m, const logging::Logger& l,
@@ -114,6 +122,7 @@ struct Dispatcher::Impl {
     }
 
     void stop() {
+        check_page.stop();
         if (options.entries != nullptr) options.entries->stop();
         waits->stop();
         tables.stop();
@@ -390,6 +399,7 @@ struct Dispatcher::Impl {
                 [&](api::AccountRequest what) { accounts.answer(what, request, respond); },
                 [&](api::PlainRequest what) { plain.answer(what, request, respond); },
                 [&](api::PublishedRequest what) { ask_published(what, request, respond); },
+                [&](api::CheckRequest what) { ask_check_page(what, request, respond); },
                 [&](api::ReadLogRequest) { reads.answer(request, respond); },
                 [&](api::LoginRequest what) { respond(ask_logins(what, request, *now->tip)); },
                 [&](api::SignOnRequest what) { ask_sign_on(what, request, respond); },
@@ -463,18 +473,28 @@ struct Dispatcher::Impl {
             log.write("access", *line);
     }
 
+    SharedResponses& room_for(const api::Request& request) {
+        return request.audience() == api::Audience::strangers ? responses_to_strangers : responses;
+    }
+
     void ask_published(api::PublishedRequest what, const api::Request& request,
                        const http::Respond& respond) {
-        const bool is_stranger = request.audience() == api::Audience::strangers;
-        auto& room = is_stranger ? responses_to_strangers : responses;
         published_views.answer(
             what, request,
-            [&room, respond](api::Response response) {
+            [&room = room_for(request), respond](api::Response response) {
                 respond(if_admitted(room.admit(std::move(response))));
             },
             [this, respond](const api::Picture& picture) {
                 respond(files.answer_picture(picture));
             });
+    }
+
+    void ask_check_page(api::CheckRequest what, const api::Request& request,
+                        const http::Respond& respond) {
+        auto answer = check_page.answer(what, request);
+        if (auto* query = std::get_if<api::Query>(&answer))
+            return ask_read_model(request, std::move(*query), respond);
+        respond(if_admitted(room_for(request).admit(std::move(std::get<api::Response>(answer)))));
     }
 
     void ask_read_model(const api::Request& request, api::Query query,
@@ -578,6 +598,7 @@ http::UploadDecision Dispatcher::accept_upload(const api::Request& request, std:
 
 void Dispatcher::set_ports(int port, int local_port) { impl_->callers.set_ports(port, local_port); }
 
+void Dispatcher::begin_own_work() { impl_->check_page.start(); }
 void Dispatcher::stop() { impl_->stop(); }
 void Dispatcher::update_waits() { impl_->waits->update(); }
 void Dispatcher::add_join_request(std::string token, const std::string& address) {
@@ -594,6 +615,7 @@ void Dispatcher::describe(api::NodeInfo& info) const {
     info.service_accounts = impl_->accounts.list_wallets();
     info.has_unconfirmed_keys = impl_->accounts.has_unconfirmed_keys();
     info.unavailable_views = impl_->published_views.list_unavailable();
+    info.is_check_page_failing = impl_->check_page.has_problem();
     if (impl_->sign_on)
         info.sign_on = std::make_shared<api::SignOnInfo>(impl_->sign_on->service().info());
 }

@@ -56,6 +56,8 @@ struct ApiOptions {
     std::shared_ptr<const jose::DataKeys> data_keys = {};   // null: no service accounts
     inbox::Inbox* entries = nullptr;                        // null only with `only_status`
     tunnel::Bridge* bridge = nullptr;                       // null: no tunnels
+    std::shared_ptr<jose::Signer> key = {};                 // of the wallet; null: no check page
+    std::string public_origin = {};                         // with HTTPS; empty: no check page
     const client::Clock* clock = &client::machine_clock();  // any thread may read it
 };
 
@@ -75,6 +77,8 @@ class Dispatcher {
     http::UploadDecision accept_upload(const api::Request& request, std::uint64_t bytes);
     /// Sets the ports that logins must name (see http::HttpServer).
     void set_ports(int port, int local_port);
+    /// Starts the tasks that send requests by themselves.
+    void begin_own_work();
     /// Answers the requests that wait for transactions, and ends all jobs and queries.
     void stop();
 

@@ -23,6 +23,7 @@ HttpApi::HttpApi(const ApiOptions& options, EventQueue& queue,
                .is_behind_proxy = options.is_behind_proxy},
               std::bind_front(&Dispatcher::handle, &dispatcher_)} {
     dispatcher_.set_ports(server_.port(), server_.local_port());
+    dispatcher_.begin_own_work();
 }
 
 HttpApi::~HttpApi() { dispatcher_.stop(); }

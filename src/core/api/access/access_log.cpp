@@ -35,6 +35,7 @@ std::string describe_client(const Request& request, const std::optional<base::Wa
 
 std::optional<std::string> describe_access(const Request& request, const Response& response,
                                            const ledger::State& state) {
+    if (request.caller.is_node_itself) return std::nullopt;
     auto wallet = request.caller.wallet;
     if (!wallet && !request.caller.has_api_key && request.method != "POST") return std::nullopt;
     const auto logging = request.route.policy().logging;

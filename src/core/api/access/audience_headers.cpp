@@ -50,7 +50,10 @@ AudienceHeaders::AudienceHeaders(const Request& request,
     : common_{list_cors_headers(request, cors_origins)},
       is_plain_api_{request.audience() == Audience::programs},
       may_use_basic_{may_use_basic(request)} {
-    if (request.audience() == Audience::strangers)
+    if (request.route.policy().is_for_any_origin)
+        common_ = {{"Access-Control-Allow-Origin", "*"},
+                   {"Content-Security-Policy", write_frame_policy({})}};
+    else if (request.audience() == Audience::strangers)
         common_.emplace_back("Content-Security-Policy", write_frame_policy(frame_origins));
 }
 

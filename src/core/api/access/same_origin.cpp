@@ -61,7 +61,7 @@ std::optional<Response> refuse_foreign_page(const Request& request,
         return forbidden("This node does not answer requests for the host name " +
                          std::string{name_of(request.host)} +
                          ". Use its IP address, or start the node with --api-name and this name.");
-    if (is_cors_allowed(request, cors_origins)) return std::nullopt;
+    if (policy.is_for_any_origin || is_cors_allowed(request, cors_origins)) return std::nullopt;
     const bool is_foreign = !request.origin.empty() &&
                             !is_own_origin(request.origin, request.host) &&
                             std::ranges::count(origins, request.origin) == 0;

@@ -423,6 +423,9 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
             " is switched on, but visitors are told that it is not available. It has outgrown a "
             "limit, or the node may not read it. The page Published views and GET /v1/published "
             "say what to do.");
+    if (info.is_check_page_failing)
+        add("The node cannot keep its check page current, so that page gives no verdict on "
+            "certificates. Home in the web application and the log of the node say why.");
     if (info.sign_on)
         for (const auto& text : info.sign_on->problems) add(text);
     for (auto& text : attachment_advice(info.attachments)) add(std::move(text));

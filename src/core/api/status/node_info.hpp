@@ -196,6 +196,7 @@ struct NodeInfo {
     std::vector<WebhookInfo> webhooks;
     InboxInfo inbox;
     std::vector<std::string> unavailable_views;  // paths of published views that are switched on
+    bool is_check_page_failing = false;
     std::optional<MailInfo> mail;
     ReadLogInfo read_log;
     std::vector<base::WalletId> service_accounts;  // that this node signs for

@@ -529,7 +529,8 @@ std::vector<Topic> list_topics() {
             "/v1/history/{collection}/{key}", "/v1/trails/{collection}",
             "/v1/proofs/{collection}/{key}", "/v1/proofs/{transaction}", "/v1/succession",
             "/v1/sites",
-            "GET /v1/own-views", "GET /v1/published", "/v1/wallets/{wallet}/organisation-plan"}},
+            "GET /v1/own-views", "GET /v1/published", "GET /v1/check-page",
+            "/v1/wallets/{wallet}/organisation-plan"}},
         // These are only for operators, managers, or the sender of a lost transaction.
         {refusal, ask_plainly, {"/metrics", "/v1/exports", "/v1/backup", "/v1/backup/receipt",
             "/v1/reads", "/v1/rights/acceptances", "/v1/disclosures/{transaction}",
@@ -540,6 +541,9 @@ std::vector<Topic> list_topics() {
         // The node of a test has no bytes of files.  They are encrypted with a private value.
         {refusal, ask_plainly, {"/v1/files", "/v1/files/{file}", "/v1/files/{file}/status",
             "/v1/files/{file}/torrent", "/v1/torrents", "/v1/torrents/{file}", "/announce"}},
+        // The check page has only what its site shows to anybody.
+        {refusal, ask_plainly, {"/check", "/check/{file}", "/.well-known/jwt-vc-issuer/check",
+            "POST /v1/check-page"}},
         // The reader writes during the life, and both worlds must tell the same story.
         {refusal, ask_plainly, {"/v1/tokens", "/v1/batches"}},
         // These read no records of a register.

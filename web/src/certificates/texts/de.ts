@@ -85,6 +85,27 @@ export const makeCommon = (one: string, many: string): CommonTexts => ({
     "Drucken Sie es oder senden Sie den Link. Prüfbar ist es, sobald die Website " +
     "aktualisiert ist.",
   removeLogo: "Logo entfernen",
+  own: {
+    offer: "Diesen Server verwenden",
+    title: "Website auf diesem Server",
+    explain: (address) =>
+      `Alle können ${many} dann unter ${address} prüfen. Eine Änderung erscheint dort binnen einer Minute.`,
+    reveals: `Nur wer den Code hat, sieht, was ein ${one} zeigt.`,
+    keepsAddress: (address) => `Ausgestellte ${many} behalten die Adresse ${address}.`,
+    redirect: (from, to) =>
+      `Leiten Sie alles unter ${from}/ nach ${to}/ weiter. Wählen Sie dann „Adresse testen“.`,
+    switchOn: "Einschalten",
+    switchOff: "Ausschalten",
+    offEffect: `Niemand kann dann unter dieser Adresse ein ${one} prüfen.`,
+    giveRoles: "Diesen Server die Website schreiben lassen",
+    needsGrant: (roles) => `Ein Admin muss Ihrer Organisation zuerst diese Rollen geben: ${roles}.`,
+    isCurrent: "Dieser Server hält die Website aktuell.",
+    untested: `Die Adresse der ${many} führt noch nicht zu diesem Server.`,
+    test: "Adresse testen",
+    cannotTell: `Zurzeit kann niemand ${many} prüfen.`,
+    restored: `Die Wiederherstellung hat die Website für ${many} ausgeschaltet.`,
+    repeatWithdrawals: `Rücknahmen und Sperren können verloren sein. Wiederholen Sie diese, bevor Sie die Website einschalten. Sonst gelten diese ${many} wieder als echt.`,
+  },
 });
 
 const texts: CertifiedTexts = {
@@ -160,18 +181,11 @@ const texts: CertifiedTexts = {
       followsEnd: "Hat die Spalte später einen anderen Tag, ist das Zertifikat veraltet.",
       issuers: "Wer es ausstellt und zurückzieht",
       needs: "Was es braucht",
-      site: "Der QR-Code öffnet Ihre Website. Der Betreiber muss sie über HTTPS anbieten und regelmäßig mit dem Befehl „jotchain site“ aktualisieren.",
-      addressLater: "Vor dem ersten Zertifikat werden Sie nach ihrer Adresse gefragt.",
-      notWritten: (url) => `Die Website ${url} wurde noch nicht erzeugt.`,
+      site: "Sein QR-Code öffnet eine Website. Sie richten sie vor dem ersten Zertifikat ein.",
       canIssue: (names) => `Eine Rolle zum Ausstellen haben: ${names}.`,
       nobodyIssues: "Niemand hat eine Rolle zum Ausstellen.",
       readers:
         "Wer eines ausstellt oder druckt, muss die Zertifikate und alle privaten Spalten der gezeigten Tabellen lesen dürfen.",
-      nodePublishes: "Dieser Knoten darf die Website aktualisieren.",
-      lacksPublisher: (wallet) =>
-        `Das Wallet dieses Knotens, ${wallet}, braucht die Rolle „publisher“, um die Website zu aktualisieren.`,
-      givePublisher:
-        "Vergeben Sie sie unter „Personen und Knoten“, sobald die Tabelle ihr Zertifikat hat.",
       nodeReads: "Dieser Knoten kann die Werte lesen.",
       nodeLacks: (tables) => `Dieser Knoten kann die privaten Werte von ${tables} nicht lesen.`,
       openFiles: (columns) =>
@@ -184,6 +198,12 @@ const texts: CertifiedTexts = {
       expired: "Das Zertifikat ist abgelaufen.",
       rejected: "Die Website hat das Zertifikat nicht angenommen.",
       hidden: "Das Zertifikat enthält einen privaten Wert, den Sie nicht lesen können.",
+    },
+    tasks: {
+      outdated: (count) => `Veraltete Zertifikate: ${count}`,
+      toReplace: "Einige Zertifikate sind zu ersetzen",
+      unpublished: "Der Website für Zertifikate fehlt eine Änderung",
+      runSite: "Sie zeigt das alte Ergebnis, bis jemand am Server „jotchain site“ ausführt.",
     },
     cannotIssue: "Dieses Zertifikat lässt sich nicht ausstellen.",
   },

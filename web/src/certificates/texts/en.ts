@@ -76,6 +76,29 @@ export const common = {
   search: "Search by ID or number",
   handOver: "Print it, or send its link. It can be checked after the website’s next update.",
   removeLogo: "Remove the logo",
+  own: {
+    offer: "Use this server",
+    title: "Website on this server",
+    explain: (address: string) =>
+      `Anyone can then check certificates at ${address}. A change shows there within a minute.`,
+    reveals: "Only someone with the code of a certificate sees what it shows.",
+    keepsAddress: (address: string) => `Issued certificates keep the address ${address}.`,
+    redirect: (from: string, to: string) =>
+      `Redirect everything below ${from}/ to ${to}/. Then choose “Test the address”.`,
+    switchOn: "Switch on",
+    switchOff: "Switch off",
+    offEffect: "Nobody can then check a certificate at this address.",
+    giveRoles: "Let this server write the website",
+    needsGrant: (roles: string) =>
+      `An admin must first give your organisation these roles: ${roles}.`,
+    isCurrent: "This server keeps the website current.",
+    untested: "The address of the certificates does not lead to this server yet.",
+    test: "Test the address",
+    cannotTell: "Nobody can check certificates at present.",
+    restored: "The restore has switched off the website for certificates.",
+    repeatWithdrawals:
+      "It may have lost withdrawals and suspensions. Repeat them before you switch the website on, or those certificates are genuine again.",
+  },
 };
 
 const texts = {
@@ -150,17 +173,11 @@ const texts = {
       followsEnd: "If the column later has another day, the certificate is out of date.",
       issuers: "Who issues and withdraws it",
       needs: "What it needs",
-      site: "The QR code opens a website of yours. The operator must serve it over HTTPS, and update it regularly with the command “jotchain site”.",
-      addressLater: "You are asked for its address before the first certificate.",
-      notWritten: (url: string) => `The website ${url} has not been written yet.`,
+      site: "Its QR code opens a website. You set that up before the first certificate.",
       canIssue: (names: string) => `These have a role that issues: ${names}.`,
       nobodyIssues: "Nobody has a role that issues.",
       readers:
         "To issue or print one, a person must read the certificates, and all private columns of the tables that they show.",
-      nodePublishes: "This node may update the website.",
-      lacksPublisher: (wallet: string) =>
-        `This node’s wallet, ${wallet}, needs the role “publisher” to update the website.`,
-      givePublisher: "Give it under “People and nodes”, once the table has its certificate.",
       nodeReads: "This node can read the values.",
       nodeLacks: (tables: string) => `This node cannot read the private values of ${tables}.`,
       openFiles: (columns: string) =>
@@ -173,6 +190,12 @@ const texts = {
       expired: "Its certificate has expired.",
       rejected: "The website has not accepted its certificate.",
       hidden: "The certificate has a private value that you cannot read.",
+    },
+    tasks: {
+      outdated: (count: string) => `Certificates that are out of date: ${count}`,
+      toReplace: "Some certificates are to be replaced",
+      unpublished: "The website for certificates lacks a change",
+      runSite: "It gives the old verdict until the operator runs “jotchain site”.",
     },
     cannotIssue: "This certificate cannot be issued.",
   },

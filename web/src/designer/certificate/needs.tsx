@@ -1,19 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a certificate needs before anyone can issue and check it, and whether that is in place.
 import type {JSX} from "preact";
-import {requestKind} from "../../certificates/declared";
-import {readSiteAt} from "../../certificates/site";
-import {listEndTables, placeOf} from "../../certificates/status";
+import {listEndTables} from "../../certificates/status";
 import {nameMember, sortedMembers} from "../../members/common";
 import {listMembers} from "../../registers/members";
 import {findPathEnd} from "../../registers/paths";
 import {propertyOf} from "../../registers/properties";
 import {takesFiles} from "../../registers/schema";
+import {findCertificateKind} from "../../state/certificates";
 import {describeCollection, hasPrivate} from "../../state/descriptions";
-import {members, status, welcome} from "../../state/network";
-import {useQuery} from "../../state/query";
+import {status, welcome} from "../../state/network";
 import {t} from "../../texts";
-import {formatList, formatTime, labelOf} from "../../texts/format";
+import {formatList, labelOf} from "../../texts/format";
 import {Note} from "../../ui/basics";
 import type {Edit} from "../requests";
 
@@ -25,41 +23,6 @@ export const listPrivateTables = (edit: Edit): string[] =>
   [...new Set([...listUsedTables(edit), ...listEndTables(edit.collection, edit.member)])].filter(
     hasPrivate,
   );
-
-function SiteNeed({table}: {table: string}): JSX.Element | null {
-  const texts = t.certified;
-  const {data} = useQuery([], async (signal) => {
-    const kind = await requestKind(table, signal);
-    return kind && readSiteAt(placeOf(kind));
-  });
-  if (data === undefined) return null;
-  const {url, published} = data?.value ?? {};
-  if (published)
-    return (
-      <Note kind="good" title={`${texts.site}: ${url}.`}>
-        {texts.publishedAt(formatTime(published.time))}
-      </Note>
-    );
-  return (
-    <Note kind="warn" title={url ? texts.design.notWritten(url) : texts.noSite}>
-      {texts.design.site} {!url && texts.design.addressLater}
-    </Note>
-  );
-}
-
-/** `jotchain site` records each update, by default with the wallet of the node. */
-function PublisherNeed({issuers}: {issuers: string[]}): JSX.Element {
-  const words = t.certified.design;
-  const {wallet} = status.value;
-  const roles = members.value.get(wallet)?.roles ?? [];
-  if (["publisher", ...issuers].some((role) => roles.includes(role)))
-    return <Note kind="good" title={words.nodePublishes} />;
-  return (
-    <Note kind="warn" title={words.lacksPublisher(nameMember(wallet))}>
-      {words.givePublisher}
-    </Note>
-  );
-}
 
 export function Needs({edit}: {edit: Edit}): JSX.Element {
   const words = t.certified.design;
@@ -78,8 +41,7 @@ export function Needs({edit}: {edit: Edit}): JSX.Element {
   return (
     <section>
       <h2>{words.needs}</h2>
-      <SiteNeed table={edit.collection} />
-      <PublisherNeed issuers={edit.roles!} />
+      {!findCertificateKind(edit.collection) && <p>{words.site}</p>}
       <Note
         kind={issuers.length > 0 ? "good" : "warn"}
         title={issuers.length > 0 ? words.canIssue(formatList(issuers)) : words.nobodyIssues}

@@ -6,7 +6,7 @@ import type {
 } from "jotchain/types";
 import {type Grade, keysOfEnrolment} from "../campus/data";
 import {type Listed, StatusPill} from "../../certificates/kind";
-import type {SitePlace} from "../../certificates/site";
+import type {SitePlace} from "../../certificates/site_place";
 import {network} from "../../state/network";
 import {useQuery} from "../../state/query";
 import {listAllRecords, listRecords, readRecord, readRecords} from "../../state/records";
@@ -29,7 +29,8 @@ export const readSite = () => readRecord<CertificateSite>(SITE, "site");
 
 export const findPlace = (): SitePlace => ({
   sites: SITE, logos: "certificate_logo", key: "site", page: "#certificates",
-  actions: {setSite: "set_certificate_site", setLogo: "set_certificate_logo"},
+  issued: "certificates", sources: ["certificates", "students", "grades"],
+  actions: {setSite: "set_certificate_site", setLogo: "set_certificate_logo", publish: "record_publication"},
   usualName: network.value.name, advice: t.certificates.askForSite(listAdmins()),
   texts: t.certificates,
 });
