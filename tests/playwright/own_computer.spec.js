@@ -4,7 +4,7 @@ import {expect} from "@playwright/test";
 import {checkAccessibility} from "./accessibility.js";
 import {click} from "./button_steps.js";
 import {signIn, test} from "./fixtures.js";
-import {expectCell, openTable, saveWithReason, typeInto} from "./grid.js";
+import {expectCell, findCell, openTable, saveWithReason, typeInto} from "./grid.js";
 
 const readStorage = (page) => page.evaluate(() => ({...localStorage}));
 const readSession = async (page) =>
@@ -91,6 +91,17 @@ test("she stays signed in, and the lock keeps her form", async ({
   await expect(page.getByLabel("Reason")).toHaveValue("Half a rea");
   await saveWithReason(page, "Moved");
   await expectCell(second, "M010", "City", "Turku");
+
+  await test.step("the lock does not save half an entry of the grid", async () => {
+    await (await findCell(page, "M011", "City")).click();
+    await page.keyboard.type("Half a ci");
+    await idle(page);
+    await findLock(page).getByLabel("Passphrase").fill(node.passphrase);
+    await page.keyboard.press("Enter");
+    await expect(findLock(page)).toBeHidden();
+    await expect(page.locator(".editor input")).toHaveValue("Half a ci");
+    await page.keyboard.press("Escape");
+  });
   const last = await waitForDeposit(page, node);
   expect(last.copy).not.toBe(kept.copy);
 

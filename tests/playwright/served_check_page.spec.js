@@ -49,4 +49,14 @@ test("a suspended licence is no longer genuine", async ({page, context, usualReg
   await page.goto(`${url}/#certified/licences`);
   await expect(page.locator("main")).toContainText("This server keeps the website current.");
   await takePicture(page, "check_on");
+
+  await test.step("the node follows a new address", async () => {
+    await click(page, "Change the address, name or logo");
+    await page.locator("dialog [name=url]").fill("https://check.example");
+    await click(page.getByRole("dialog"), "Save");
+    await expect(page.getByRole("link", {name: "Test the address"})).toHaveAttribute(
+      "href",
+      /^https:\/\/check\.example\//,
+    );
+  });
 });

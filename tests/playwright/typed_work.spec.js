@@ -89,6 +89,28 @@ test("a row of the grid moves to the next version", async ({office, usualRegiste
   await expectCell(office, "H003", "City", "Oulu Bay");
 });
 
+test("an entry with a fault is not dropped without a word", async ({
+  office,
+  usualRegister: node,
+}) => {
+  const dialog = office.getByRole("dialog");
+  await changeSource(node, `phone${TEXT};`, `phone${TEXT}; floor?: int; room?: int;`);
+  await goTo(office, "records/holders/H002");
+  await click(office.locator(".head"), "Correct");
+  await dialog.getByLabel(/^Floor/).fill("second");
+  await changeSource(node, "floor?: int;", "removed floor;");
+  await expect(office.locator(".members")).not.toContainText("Floor");
+  await click(dialog, "Save");
+  await expect(dialog).toContainText("no longer takes your entry “second”");
+  await click(dialog, "Save");
+
+  await openTable(office, "Holders");
+  await (await findCell(office, "H003", "Room")).click();
+  await office.keyboard.type("12b");
+  await changeSource(node, "room?: int;", "removed room;");
+  await expect(office.locator(".pages")).toContainText("no longer takes your entry “12b”");
+});
+
 test("a column's dialog applies its edit to the next version", async ({
   office,
   usualRegister: node,

@@ -30,6 +30,7 @@ export function Cover({title, children}: {title: string; children: Children}): V
   return (
     <dialog
       ref={dialog}
+      data-cover
       style={STYLE}
       tabIndex={-1}
       aria-label={title}

@@ -48,6 +48,7 @@ function OwnWallet() {
       {client.signer instanceof LockableWallet &&
         <Button onClick={setTabApart}>{t.account.otherWallet}</Button>}
     </div>
+    {client.signer?.logOut && <p class="hint">{t.account.signsOutAllTabs}</p>}
   </>;
 }
 

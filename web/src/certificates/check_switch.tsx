@@ -88,7 +88,8 @@ export function SwitchButtons(props: CheckProps): VNode | null {
   }).data;
   const address = site && hasIssued ? site.url : (page.address ?? page.own_address);
   if (!page.may_switch || !page.own_address || !address || hasIssued === undefined) return null;
-  if (address !== (page.address ?? address)) return null;
+  // The node may be serving another kind of certificate.
+  if (address !== (page.address ?? address) && !page.problem) return null;
   if (address !== site?.url && !mayCall(place.actions.setSite)) return null;
   const {own} = place.texts;
   const switchOn = (): void => showDialog(<SwitchOnSheet {...props} address={address} />);
@@ -109,12 +110,13 @@ export function SwitchButtons(props: CheckProps): VNode | null {
 }
 
 /** Requires: the node serves the site. */
-export function CheckPageState({place: {texts}, page}: CheckProps): VNode {
+export function CheckPageState({place, page}: CheckProps): VNode {
+  const {texts} = place;
   const {problem, state, test_link: link, address = "", own_address: own = ""} = page;
   if (problem)
     return (
       <Note kind="bad" title={texts.own.cannotTell}>
-        <span lang="en">{problem}</span>
+        {listMissingRoles(place).length > 0 ? texts.own.lacksRoles : <span lang="en">{problem}</span>}
       </Note>
     );
   if (state === "on") return <Note kind="good" title={texts.own.isCurrent} />;

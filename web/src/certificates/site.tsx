@@ -16,7 +16,7 @@ import {Button, Copyable, Note} from "../ui/basics";
 import {Field} from "../ui/field";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {RecordBadge} from "../widgets/values";
-import {useCheckPage} from "./check_page";
+import {switchCheckPage, useCheckPage} from "./check_page";
 import {CheckPageState, SwitchButtons, isServed} from "./check_switch";
 import {isLogo, shrinkLogo} from "./logo";
 import {type SitePlace, readSiteAt} from "./site_place";
@@ -74,7 +74,8 @@ function SiteSheet({place, site}: SiteProps): VNode {
   const [errors, setErrors] = useState({url: "", name: ""});
   const storedLogo = useLogo(place);
   const [logo, setLogo] = useState<string>();
-  function submit(form: HTMLFormElement): unknown {
+  const page = useCheckPage().data;
+  async function submit(form: HTMLFormElement): Promise<boolean> {
     const [url, name] = ["url", "name"].map((field) =>
       cleanText(`${new FormData(form).get(field)}`),
     );
@@ -82,11 +83,14 @@ function SiteSheet({place, site}: SiteProps): VNode {
     if (!isSiteUrl(url) || !name) return false;
     const changes: Action[] = [{action: actions.setSite, url, name}];
     if (logo !== undefined) changes.push({action: actions.setLogo, logo});
-    return save(changes, {
+    const moves = page?.may_switch && isServed({site, page}) && url !== site?.url;
+    const change = await save(changes, {
       title: texts.site,
       link: place.page,
       records: [{collection: sites, key}],
     });
+    if (moves && (await change.waitUntilSaved())) await switchCheckPage(url);
+    return true;
   }
   return (
     <Sheet title={texts.site} action={t.common.save} onSubmit={submit}>

@@ -19,7 +19,7 @@ function* listPageTasks({state, problem}: CheckPage): Generator<Task> {
   const place = {icon: "warn", link: linkToKind(certificateKinds.value[0]?.collection)};
   if (state === "restored") yield {...place, title: own.restored, text: own.repeatWithdrawals};
   if (state === "untested") yield {...place, title: own.untested};
-  if (problem) yield {...place, title: own.cannotTell, text: problem};
+  if (problem) yield {...place, title: own.cannotTell};
 }
 
 async function listKindTasks(

@@ -87,6 +87,7 @@ export function ChangeSheet({
       </Sheet>
     );
   const changesColumn = edits[0]?.member && edits[0].verb !== "set_certificate";
+  const hasLostColumn = changesColumn && !!error && present.source !== first;
   const others = neededApprovals.value - 1;
   const progress = isSending
     ? t.designer.signing
@@ -104,7 +105,7 @@ export function ChangeSheet({
         {summary}
         <Objections
           versions={compiled ? [compiled] : []}
-          errors={[error, excess]}
+          errors={[hasLostColumn ? new Error(t.column.changedMeanwhile) : error, excess]}
           advice={compiled?.errors && changesColumn ? t.column.isUsed : t.designer.cannotChange}
         />
         {!onDone && !!keepable.data?.length && <p>{t.publishing.mayKeepOn}</p>}

@@ -64,7 +64,7 @@ export class Draft {
   readonly error = signal("");
 
   #label?: string;
-  #firstValue?: string;
+  #firstEntry?: string;
 
   constructor(declared: Schema, readonly initial?: unknown, place: Place = {}) {
     this.schema = plainSchema(declared);
@@ -86,12 +86,17 @@ export class Draft {
     const limits = fileLimits(declared);
     if (limits) this.attachment = new Attachment(limits, initial);
     this.#fill(this.isHidden ? undefined : initial ?? this.#default);
-    this.#firstValue = JSON.stringify(this.value);
+    this.#firstEntry = this.#entry;
+  }
+
+  /** A text with a fault has no value. */
+  get #entry(): string {
+    return JSON.stringify([this.text.value, this.value]);
   }
 
   /** Whether it has something that only the form knows.  A correction begins with stored values. */
   get isEntered(): boolean {
-    return JSON.stringify(this.value) !== this.#firstValue || !!this.findUnsent() ||
+    return this.#entry !== this.#firstEntry || !!this.findUnsent() ||
       (this.scope.verb !== "update" && this.initial !== undefined);
   }
 

@@ -167,7 +167,7 @@ export class Editing {
     );
     if (faulty.length > 0) {
       if (!row) continueInForm(edit);
-    } else if (row && isAsBefore) edits.remove(edit);
+    } else if (row && isAsBefore && edit.questions.length === 0) edits.remove(edit);
     else if (needsAnswer(askAbout([edit]))) edit.isHeld.value = true;
     else void this.#send(edit, (action) => action);
     return undefined;

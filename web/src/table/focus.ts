@@ -48,6 +48,8 @@ export function useFocus(editing: Editing, scroller: RefObject<HTMLElement | nul
       setTimeout(() => {
         const table = scroller.current?.querySelector("table");
         if (!table || table.contains(document.activeElement)) return;
+        // The lock must not save half an entry.
+        if (document.querySelector("[data-cover]")) return;
         if (!openDialog.value) sheet.place.hasFocus = false;
         editing.leave();
       }),

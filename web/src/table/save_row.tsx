@@ -187,7 +187,7 @@ function markFault(edit: RowEdit, sentence: string, member = ""): void {
 
 /** Shows the fault of each cell, and returns the members that have one. */
 export function validateRow(edit: RowEdit): string[] {
-  const cells = [...edit.cells.value];
+  const cells = [...edit.cells.value].filter(([, {isLost}]) => !isLost);
   for (const [, {draft, theirs}] of cells) if (!theirs) draft.error.value = draft.findFault();
   return cells.filter(([, {draft}]) => draft.error.value).map(([name]) => name);
 }

@@ -36,6 +36,7 @@ function describeRange({editing: {sheet}, viewport: {first, count}}: Props): str
 function findHint(editing: Editing): string {
   const {cursor, range, line} = editing.sheet;
   const draft = editing.editor.value?.cell.draft;
+  if (editing.rowEdit?.questions.length) return editing.rowEdit.questions.join(" ");
   if (draft) return draft.collection ? asSentence(t.forms.search) : asSentence(draft.limits);
   if (cursor.corner.value) return t.grid.selectedCells(range.rowCount, range.columnCount);
   if (line.kind === "header" && hasColumnMenu(range.list, cursor.at.value.column))

@@ -10,6 +10,7 @@ const texts = {
     ownComputer: "This is my own computer: keep me signed in",
     locked: "The page is locked",
     workIsKept: "What you have typed is still there.",
+    signsOutAllTabs: "Signing out ends all tabs, with what you have not saved there.",
     otherWallet: "Open another wallet in this tab",
     idleSoon:
       "You will be signed out in a minute, and lose what is not saved. Press a key to stay.",

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {ComponentChildren as Children} from "preact";
-import {useId} from "preact/hooks";
+import {useState} from "preact/hooks";
 
 /** These attributes connect a control with its label, hint and error. */
 export type Control = {id: string; "aria-describedby": string; "aria-invalid": boolean};
@@ -13,8 +13,11 @@ type FieldProps = {
   children: (control: Control) => Children;
 };
 
+/** `useId` begins again in each root, and the lock has its own. */
+let fieldCount = 0;
+
 export function Field({label, hint, error, marks, children, ...props}: FieldProps) {
-  const ownId = useId();
+  const [ownId] = useState(() => `control-${++fieldCount}`);
   const id = props.id ?? ownId;
   const described = `${id}-error ${id}-marks ${id}-hint`;
   return <div class="field">

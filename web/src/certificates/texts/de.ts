@@ -102,6 +102,7 @@ export const makeCommon = (one: string, many: string): CommonTexts => ({
     isCurrent: "Dieser Server hält die Website aktuell.",
     untested: `Die Adresse der ${many} führt noch nicht zu diesem Server.`,
     test: "Adresse testen",
+    lacksRoles: "Diesem Server fehlt eine Rolle, die er braucht, um die Website zu schreiben.",
     cannotTell: `Zurzeit kann niemand ${many} prüfen.`,
     restored: `Die Wiederherstellung hat die Website für ${many} ausgeschaltet.`,
     repeatWithdrawals: `Rücknahmen und Sperren können verloren sein. Wiederholen Sie diese, bevor Sie die Website einschalten. Sonst gelten diese ${many} wieder als echt.`,

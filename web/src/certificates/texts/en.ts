@@ -94,6 +94,7 @@ export const common = {
     isCurrent: "This server keeps the website current.",
     untested: "The address of the certificates does not lead to this server yet.",
     test: "Test the address",
+    lacksRoles: "This server lacks a role that it needs to write the website.",
     cannotTell: "Nobody can check certificates at present.",
     restored: "The restore has switched off the website for certificates.",
     repeatWithdrawals:
