@@ -36,7 +36,7 @@ assert len(sizes) >= 3 and all(sizes) and sum(sizes) < FIRST_PAGE_BYTES_MAX, siz
 # A page whose script does not arrive says so, and works after a reload.
 page = Page(browser, node)
 page.call("Network.enable")
-# A page loads everything again when its stream of events opens.  That could remove the button before the click.
+# The blocked address must not affect the start of the page.
 page.wait_until("the stream of events", lambda: page.run("true") and any(
     event["method"] == "Network.responseReceived" and event["sessionId"] == page.session
     and "/v1/events" in event["params"]["response"]["url"] for event in browser.events))

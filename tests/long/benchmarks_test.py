@@ -13,6 +13,7 @@ FILE_BY_PART = dict(line.split() for line in subprocess.check_output([SCRIPT, "-
 # For each part, the beginnings of some rows of its result, and how many figures follow.
 ROWS = {
     "check-page": {"slowest withdrawal, s": 1, "slowest suspension, s": 1},
+    "crowd": {"enrolments within a second, %": 1, "grids: cores of the node": 1},
     "difficulty": {"300 s": 5, "100 s": 5},
     "files": {"MB per second": 3},
     "key-sizes": {"lone write, ms": 3, "import, ms": 3},

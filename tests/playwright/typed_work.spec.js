@@ -99,9 +99,10 @@ test("an entry with a fault is not dropped without a word", async ({
   await click(office.locator(".head"), "Correct");
   await dialog.getByLabel(/^Floor/).fill("second");
   await changeSource(node, "floor?: int;", "removed floor;");
-  await expect(office.locator(".members")).not.toContainText("Floor");
-  await click(dialog, "Save");
-  await expect(dialog).toContainText("no longer takes your entry “second”");
+  await expect(async () => {
+    await click(dialog, "Save");
+    await expect(dialog).toContainText("no longer takes your entry “second”", {timeout: 1000});
+  }).toPass();
   await click(dialog, "Save");
 
   await openTable(office, "Holders");

@@ -5,7 +5,7 @@ import {startSessions, watchAddress} from "./account/session";
 import {App} from "./shell/app";
 import {hasOpenChanges, waitUntil} from "./state/changes";
 import {followNode} from "./state/event_slots";
-import {isLoaded, isOutside, loadNetwork} from "./state/network";
+import {isLoaded, isOutside, loadNetwork, me} from "./state/network";
 import {walletId} from "./state/session";
 import {chooseLanguage, t} from "./texts";
 import {loadUniversity} from "./university";
@@ -20,7 +20,9 @@ async function start() {
   await Promise.all([chooseLanguage(), startSessions().then(() => loadNetwork(loadUniversity))]);
   await waitUntil(() => isLoaded.value || isOutside.value);
   watchAddress();
+  root.replaceChildren();
   render(<App/>, root);
+  effect(() => void (me.value && import("./registers/waiting_counts").catch(() => {})));
   effect(() => {
     if (!needsEvents.value || isOutside.value) return;
     const controller = new AbortController();
@@ -30,5 +32,7 @@ async function start() {
 }
 
 if (isSecureContext) start();
-else chooseLanguage().then(() =>
-  render(<main><p class="welcome">{t.errors.insecure}</p></main>, root));
+else chooseLanguage().then(() => {
+  root.replaceChildren();
+  render(<main><p class="welcome">{t.errors.insecure}</p></main>, root);
+});

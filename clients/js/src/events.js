@@ -45,7 +45,7 @@ async function* openStream(client, request) {
  * `position` of an event as `after`, it continues behind that event.
  * @param {Client} client @param {EventOptions} options @returns {AsyncGenerator<LedgerEvent>}
  */
-export async function* watchEvents(client, {signal, onState, after, ...query} = {}) {
+export async function* watchEvents(client, {signal, onState, onPosition, after, ...query} = {}) {
   /** @type {Record<string, string>} */
   const headers = {};
   if (after === "") throw new InputError("The position in `after` is empty.");
@@ -62,7 +62,7 @@ export async function* watchEvents(client, {signal, onState, after, ...query} = 
           enter("open");
           failures = 0;
           const [id, type, data] = ["id", "event", "data"].map((name) => fields.get(name));
-          if (id) headers["Last-Event-ID"] = id;
+          if (id) onPosition?.(headers["Last-Event-ID"] = id);
           if (type) yield {...parseAnswer(data || "{}"), type, position: id};
         }
       } catch (error) {

@@ -111,7 +111,9 @@ export class Transport {
       } catch (error) {
         // The node may have closed an idle connection just when a GET was sent on it.
         const mayBeClosed = error instanceof NetworkError && !options.body && failures === 0;
-        if (!mayBeClosed && !hasStatus(error, 429, 503)) throw error;
+        // After a proxy's 502, the node may have done what a body asked for.
+        const isLostRead = hasStatus(error, 502) && !options.body;
+        if (!mayBeClosed && !isLostRead && !hasStatus(error, 429, 503)) throw error;
         const requested = error instanceof ApiError ? error.retryAfterSeconds : 0;
         const seconds = Math.max(requested, backoffSeconds(failures));
         if (Date.now() + 1000 * seconds > deadline) throw error;

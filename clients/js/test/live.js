@@ -226,4 +226,12 @@ const nextSeq = async () => (await client.member(alice.keyId)).next_seq;
   while (!statuses.includes(429)) await patient.signIn(alice);
 }
 
+{  // A read is repeated after a proxy's 502.
+  let failures = 0;
+  const patient = await connect(null, (url, response) =>
+    String(url).includes("/v1/status") && ++failures === 1 ? new Response("", {status: 502}) : response);
+  await patient.request("/v1/status");
+  assert.equal(failures, 2);
+}
+
 process.exit();  // The interrupted streams are still open.

@@ -111,6 +111,8 @@ export interface components {
             iat: components["schemas"]["Time"];
             transactions: number;
             collections: string[];
+            /** @description The values of the parameter `changed` that match. */
+            changed?: string[];
         };
         BlockFile: {
             name: string;
@@ -1991,6 +1993,8 @@ export interface components {
             problem?: string;
         };
         RecordEvent: {
+            /** @description The values of the parameter `refers` that match. */
+            refers?: string[];
             collection: string;
             key: string;
             height: components["schemas"]["Height"];
@@ -2835,7 +2839,17 @@ export interface components {
             files: number;
             missing_files: number;
         };
+        StatusSummary: {
+            /** @description It changes with what a page tells any user about the node, and with the reading rights. */
+            state: string;
+            cleared: number;
+            missing: number;
+            values: number;
+        };
         Status: {
+            /** @description A stream with this `last_event_id` has all later events. */
+            event_position?: string;
+            summary?: components["schemas"]["StatusSummary"];
             /** @description What the operator should do. */
             advice: string[];
             /** @description That of the node's wallet. */
@@ -3728,6 +3742,7 @@ export type StatementLine = components['schemas']['StatementLine'];
 export type StatementRequest = components['schemas']['StatementRequest'];
 export type StatementStream = components['schemas']['StatementStream'];
 export type StatementSummary = components['schemas']['StatementSummary'];
+export type StatusSummary = components['schemas']['StatusSummary'];
 export type Status = components['schemas']['Status'];
 export type StorageStatus = components['schemas']['StorageStatus'];
 export type Batch = components['schemas']['Batch'];

@@ -4,7 +4,7 @@
  * `position` of an event as `after`, it continues behind that event.
  * @param {Client} client @param {EventOptions} options @returns {AsyncGenerator<LedgerEvent>}
  */
-export function watchEvents(client: Client, { signal, onState, after, ...query }?: EventOptions): AsyncGenerator<LedgerEvent>;
+export function watchEvents(client: Client, { signal, onState, onPosition, after, ...query }?: EventOptions): AsyncGenerator<LedgerEvent>;
 import type { Client } from "./client.js";
 import type { EventOptions } from "./types.js";
 import type { LedgerEvent } from "./types.js";

@@ -22,7 +22,7 @@ export interface ClientOptions {
     network?: string;
     /** How long the node may be silent during a request.  The default is 30. */
     timeoutSeconds?: number;
-    /** How long a request is repeated after 429 and 503.  The default is 60. */
+    /** How long a request is repeated after 429 and 503, and a read after 502.  The default is 60. */
     retrySeconds?: number;
     fetch?: (url: string, options: RequestInit) => Promise<Response>;
     /** Is called after each sign-in and renewal, and with null when the session ends. */
@@ -402,6 +402,8 @@ export type LedgerEvent = {
 } & Api.RecordEvent | {
     type: "transaction";
 } & Api.TransactionEvent | {
+    type: "status";
+} & Api.StatusSummary | {
     type: "reorg";
 } & Api.ReorgEvent | {
     type: "reset" | "attention";
@@ -411,12 +413,17 @@ export interface EventOptions extends Abortable {
     blocks?: boolean;
     finality?: boolean;
     attention?: boolean;
+    status?: boolean;
+    changed?: string | string[];
+    refers?: string | string[];
     record?: string | string[];
     collection?: string | string[];
     wallet?: string | string[];
     /** The `position` of the last event that the program has handled. */
     after?: string;
     onState?: (state: ConnectionState) => void;
+    /** Gets the position of each event before it is yielded, and also that of each heartbeat. */
+    onPosition?: (position: string) => void;
 }
 /** A change of a record in a final block.  A deleted record has no `value`. */
 export type FinalChange = Api.FinalChange;

@@ -104,7 +104,9 @@ class Transport:
                     return _read_document(response)
             except ApiError as error:
                 seconds = max(error.retry_after_seconds, backoff_seconds(failures))
-                if not retry or error.status not in (429, 503) or time.monotonic() + seconds > deadline:
+                # After a proxy's 502, the node may have done what a body asked for.
+                may_repeat = error.status in (429, 503) or (error.status == 502 and body is None)
+                if not retry or not may_repeat or time.monotonic() + seconds > deadline:
                     raise
             time.sleep(seconds)
 

@@ -124,7 +124,8 @@ Response get_protocol_collection(const ChainRequest& request) {
     if (!contract::is_protocol_collection(name))
         return not_found("This endpoint returns only collections of the protocol. To list " + name +
                          " page by page, use GET /v1/records/" + name + '.');
-    return document(collection_document(request.tip.state, name));
+    const bool omits_keys = name == "wallets" && query_value(request.query, "keys") == "false";
+    return document(collection_document(request.tip.state, name, omits_keys ? "jwk" : ""));
 }
 
 Response get_record(const ChainRequest& request) {
@@ -392,7 +393,8 @@ using enum Access;
 
 constexpr std::string_view kNoBody;
 
-constexpr Policy kStartPage{.is_link_target = true};
+constexpr Policy kStartPage{.is_page_file = true, .is_link_target = true};
+constexpr Policy kPageFile{.is_page_file = true};
 constexpr Policy kLivenessCheck{.is_health_check = true, .works_during_rebuild = true};
 constexpr Policy kReadinessCheck{.is_health_check = true};
 constexpr Policy kAlsoDuringRebuild{.works_during_rebuild = true};
@@ -426,10 +428,12 @@ constexpr Policy also_for_accounts(Policy policy) {
 constexpr std::array kEndpoints{
     Endpoint{"GET", "/", get_page, outsiders, "Returns the web page.", kNoBody, kStartPage},
     Endpoint{"GET", "/app/main.css", get_style_sheet, outsiders,
-             "Returns the style sheet of the web page."},
+             "Returns the style sheet of the web page.", kNoBody, kPageFile},
     Endpoint{"GET", "/app/pages.css", get_further_styles, outsiders,
-             "Returns the styles that the web page loads after its first screen."},
-    Endpoint{"GET", "/app/{script}", get_script, outsiders, "Returns a script of the web page."},
+             "Returns the styles that the web page loads after its first screen.", kNoBody,
+             kPageFile},
+    Endpoint{"GET", "/app/{script}", get_script, outsiders, "Returns a script of the web page.",
+             kNoBody, kPageFile},
     Endpoint{"GET", "/docs", get_docs_index, outsiders, "Lists the documents of this program."},
     Endpoint{"GET", "/docs/style.css", get_docs_style, outsiders,
              "Returns the style sheet of the documents."},

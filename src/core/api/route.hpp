@@ -58,6 +58,7 @@ struct Policy {
     Logging logging = Logging::none;
     Subject subject = Subject::other;
     bool is_paid_by_address = false;  // even if the caller has a wallet
+    bool is_page_file = false;        // an address has another budget for these
     bool is_health_check = false;     // it is free, and may name any host
     bool is_link_target = false;      // a link on another site may open it
     bool works_during_rebuild = false;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <string>
 
@@ -25,6 +26,8 @@ class Acceptances {
   public:
     virtual ~Acceptances() = default;
     [[nodiscard]] virtual std::optional<Acceptance> find(const std::string& contract) const = 0;
+    /// Returns how often a decision was saved since the start.
+    [[nodiscard]] virtual std::int64_t count_changes() const = 0;
     /// Waits for the disk.  Returns false, and changes nothing, if the disk fails.  If it only
     /// lacks space, throws std::system_error instead.
     [[nodiscard]] virtual bool save(const std::string& contract, const Acceptance& acceptance) = 0;

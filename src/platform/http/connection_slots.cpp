@@ -46,6 +46,11 @@ void ConnectionSlots::set_busy(Id id, bool is_busy) {
     }
 }
 
+void ConnectionSlots::set_idle(Id id, bool is_idle) {
+    const std::scoped_lock lock{mutex_};
+    if (const auto found = slots_.find(id); found != slots_.end()) found->second.is_idle = is_idle;
+}
+
 void ConnectionSlots::set_signed_in(Id id, bool is_signed_in) {
     const std::scoped_lock lock{mutex_};
     if (const auto found = slots_.find(id); found != slots_.end()) {
@@ -95,15 +100,17 @@ bool ConnectionSlots::make_room(const std::string& group) {
 }
 
 /// Staff can share an address with strangers, behind a router or a proxy that names no clients.
+/// And each of their browsers keeps several idle connections.
 bool ConnectionSlots::make_room_within(const std::string& address) {
     if (!known_.contains(address_group(address))) return false;
     const auto rank = [&](const auto& entry) {
         const Slot& slot = entry.second;
-        return std::pair{slot.address == address && !slot.is_busy && !slot.is_signed_in,
-                         uses_ - slot.last_use};
+        const bool may_lose = !slot.is_busy && (!slot.is_signed_in || slot.is_idle);
+        return std::tuple{slot.address == address && may_lose, !slot.is_signed_in,
+                          uses_ - slot.last_use};
     };
     const auto loser = std::ranges::max_element(slots_, {}, rank);
-    if (!rank(*loser).first) return false;
+    if (!std::get<0>(rank(*loser))) return false;
     close_slot(loser->first);
     return true;
 }

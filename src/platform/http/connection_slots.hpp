@@ -42,6 +42,8 @@ class ConnectionSlots {
     bool assign(Id id, const std::string& address);
     /// A busy connection keeps its slot, because closing it would not end the work for its request.
     void set_busy(Id id, bool is_busy);
+    /// An idle connection waits for the first byte of its next request.
+    void set_idle(Id id, bool is_idle);
     /// Says whether the last request of a connection had a valid credential.
     void set_signed_in(Id id, bool is_signed_in);
 
@@ -52,6 +54,7 @@ class ConnectionSlots {
         std::function<void()> close;
         std::uint64_t last_use = 0;
         bool is_busy = false;
+        bool is_idle = false;
         bool is_signed_in = false;
     };
 

@@ -80,6 +80,16 @@ TEST_F(FourSlots, staff_cannot_reserve_all_slots) {
     EXPECT_EQ(closed, "abe");
 }
 
+TEST_F(FourSlots, idle_browsers_do_not_lock_out_their_address) {
+    sign_in("192.0.2.1");
+    const auto second = connect("192.0.2.1").value();
+    slots.set_signed_in(second, true);
+    sign_in("192.0.2.1");
+    slots.set_idle(second, true);
+    EXPECT_TRUE(connect("192.0.2.1"));
+    EXPECT_EQ(closed, "b");
+}
+
 TEST_F(FourSlots, a_shared_address_replaces_only_connections_without_a_credential) {
     sign_in("192.0.2.1");
     for (int i = 0; i < 4; ++i) EXPECT_TRUE(connect("192.0.2.1"));

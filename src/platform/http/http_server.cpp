@@ -356,7 +356,9 @@ struct HttpServer::Impl {
         for (bool keep = true; keep && !is_stopping();) {
             if (in.size() == 0) {
                 stream.expires_after(seconds{options.idle_seconds});
+                slots.set_idle(remote.slot, true);
                 co_await stream.read(in, error);
+                slots.set_idle(remote.slot, false);
                 if (error) co_return;
             }
             keep = co_await serve_request(stream, in, remote);

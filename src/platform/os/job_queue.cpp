@@ -24,8 +24,10 @@ bool JobQueue::push(Job job, const std::string& client, Priority priority) {
     auto& waiting = priority == Priority::low ? low_ : normal_;
     auto& clients = waiting.by_client;
     const auto own = clients.find(client);
-    const bool has_slot = own == clients.end() ? clients.size() < options_.clients_max
-                                               : own->second.size() < options_.jobs_per_client_max;
+    const bool has_slot = own == clients.end()
+                              ? clients.size() < options_.clients_max
+                              : own->second.size() < options_.jobs_per_client_max &&
+                                    waiting.count < options_.crowded_jobs;
     if (!has_slot || waiting.count >= options_.jobs_max) return false;
     clients[client].push_back({next_number_++, std::move(job)});
     ++waiting.count;

@@ -34,6 +34,8 @@ class JobQueue {
         std::size_t jobs_max = SIZE_MAX;
         std::size_t clients_max = SIZE_MAX;
         std::size_t jobs_per_client_max = SIZE_MAX;
+        /// While this many jobs wait, only a client without one gets a further one.
+        std::size_t crowded_jobs = SIZE_MAX;
 
         /// A thread runs this when it has waited in vain.  Before each wait, it asks `idle_time`.
         Job idle_job = {};

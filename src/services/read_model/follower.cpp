@@ -60,7 +60,21 @@ bool Follower::wait(Ticket ticket, std::chrono::steady_clock::time_point deadlin
 Follower::OpenFile Follower::open() const {
     std::shared_lock lock{file_mutex_};
     if (info().height.value < 0) throw std::runtime_error{"the file is being made"};
-    return {std::move(lock), generation_, Database{path_, Database::Mode::read}};
+    std::unique_ptr<Database> database;
+    if (const std::scoped_lock own{mutex_}; !free_readers_.empty()) {
+        database = std::move(free_readers_.back());
+        free_readers_.pop_back();
+    }
+    if (database == nullptr || database->has_moved())
+        database = std::make_unique<Database>(path_, Database::Mode::read);
+    const auto keep = [this](Database* used) { keep_reader(std::unique_ptr<Database>{used}); };
+    return {std::move(lock), generation_, {database.release(), keep}};
+}
+
+void Follower::keep_reader(std::unique_ptr<Database> database) const {
+    if (!database->end_use()) return;
+    const std::scoped_lock lock{mutex_};
+    free_readers_.push_back(std::move(database));
 }
 
 Follower::ViewPtr Follower::view() const {
@@ -146,6 +160,7 @@ void Follower::open_writer() {
     writer_.reset();
     ++generation_;
     std::unique_lock lock{mutex_};
+    free_readers_.clear();
     const auto damage = std::exchange(damage_, {});
     lock.unlock();
     if (!damage.empty()) warn_("read_model.db is made again from the blocks: " + damage);

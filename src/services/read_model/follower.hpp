@@ -3,9 +3,11 @@
 #include <chrono>
 #include <condition_variable>
 #include <functional>
+#include <memory>
 #include <mutex>
 #include <set>
 #include <shared_mutex>
+#include <vector>
 
 #include "api/status/node_info.hpp"
 #include "os/worker.hpp"
@@ -42,7 +44,8 @@ class Follower {
     struct OpenFile {
         std::shared_lock<std::shared_mutex> lock;
         std::int64_t generation = 0;  // changes when the file is replaced
-        Database database;
+        /// It returns to the follower, so that the next query finds its statements prepared.
+        std::unique_ptr<Database, std::function<void(Database*)>> database;
     };
     /// Throws std::runtime_error if there is no usable file now.
     [[nodiscard]] OpenFile open() const;
@@ -54,6 +57,7 @@ class Follower {
     [[nodiscard]] bool is_awaited() const;
     void work(const std::stop_token& stop);
     void open_writer();
+    void keep_reader(std::unique_ptr<Database> database) const;
     void add_task();
 
     const std::string path_;
@@ -70,6 +74,7 @@ class Follower {
 
     mutable std::mutex mutex_;  // guards the rest
     mutable std::condition_variable_any task_done_;
+    mutable std::vector<std::unique_ptr<Database>> free_readers_;
     ViewPtr view_;
     std::set<SortKeysMissing> sortings_;
     std::string damage_;

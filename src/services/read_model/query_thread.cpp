@@ -17,7 +17,11 @@ using std::chrono::steady_clock;
 
 namespace {
 
-constexpr std::size_t kClientsMax = 128;
+// Each waiting query holds a connection.  Writes and sign-ins must still find one, also if all
+// clients have the same address.
+constexpr std::size_t kClientsMax = 48;
+constexpr std::size_t kCrowdedJobs = 48;
+static_assert(kClientsMax + kCrowdedJobs < api::kHttpConnectionsPerAddressMax);
 constexpr std::size_t kJobsPerClientMax = 32;
 constexpr seconds kWaitForWriter{5};
 constexpr seconds kWaitForPrivateTerms{120};
@@ -69,6 +73,7 @@ QueryThread::QueryThread(Follower& follower, Clients clients, SharedPrivateIndex
               .jobs_per_client_max = clients == Clients::published
                                          ? api::StrangerLimits::kPicturesWaitingMax
                                          : kJobsPerClientMax,
+              .crowded_jobs = clients == Clients::published ? SIZE_MAX : kCrowdedJobs,
               .idle_job = [this](const std::stop_token&) { update_private_index(); },
               .idle_time = [this] { return take_idle_time(); }}} {
     queue_.start();
@@ -154,7 +159,7 @@ std::optional<api::Response> QueryThread::try_query(const api::Query& query, bas
 std::optional<api::Response> QueryThread::read(Follower::OpenFile& file, const api::Query& query,
                                                base::Height height,
                                                std::unique_lock<std::mutex>& lock) {
-    const auto id = begin_reading(file.database);
+    const auto id = begin_reading(*file.database);
     const auto view = follower_.view();  // afterwards, so that it knows the block
     if (!id) return std::nullopt;
     const auto* block = view->blocks.find(id->hash);
@@ -165,10 +170,10 @@ std::optional<api::Response> QueryThread::read(Follower::OpenFile& file, const a
     if (!tip.contains(*view->final) && !view->final->contains(tip)) return std::nullopt;
     auto& index = shared_.index;
     if (std::exchange(shared_.generation, file.generation) != file.generation) index = {};
-    if (clients_ == Clients::signed_in) index.update(file.database, tip, *newest, *view);
+    if (clients_ == Clients::signed_in) index.update(*file.database, tip, *newest, *view);
     is_loading_ = !index.is_complete();
-    file.database.limit_time(find_share(clients_).time);
-    Reader reader{file.database, tip, *newest, index, [&lock] { lock.unlock(); }};
+    file.database->limit_time(find_share(clients_).time);
+    Reader reader{*file.database, tip, *newest, index, [&lock] { lock.unlock(); }};
     return query.answer(reader, *view);
 }
 

@@ -38,8 +38,12 @@ std::chrono::nanoseconds thread_time() {
 
 }  // namespace
 
-// A statement that is not reset keeps its snapshot, and the write-ahead log would grow.
-Rows::~Rows() { sqlite3_reset(statement_); }
+// A statement that is not reset keeps its snapshot, and the write-ahead log would grow.  Its
+// parameters could be private search terms, which must not outlast an erasure.
+Rows::~Rows() {
+    sqlite3_reset(statement_);
+    sqlite3_clear_bindings(statement_);
+}
 
 bool Rows::next() {
     const int code = sqlite3_step(statement_);
@@ -120,6 +124,12 @@ void Database::limit_time(std::chrono::milliseconds time) {
         return thread_time() > static_cast<Database*>(self)->deadline_ ? 1 : 0;
     };
     sqlite3_progress_handler(handle(), kInstructionsBetweenChecks, is_late, this);
+}
+
+bool Database::end_use() {
+    sqlite3_progress_handler(handle(), 0, nullptr, nullptr);
+    return sqlite3_get_autocommit(handle()) != 0 ||
+           sqlite3_exec(handle(), "ROLLBACK", nullptr, nullptr, nullptr) == SQLITE_OK;
 }
 
 void Database::truncate_log() {

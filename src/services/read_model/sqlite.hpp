@@ -66,6 +66,8 @@ class Database {
 
     /// Statements throw TimeExceeded when this thread has used so much more processor time.
     void limit_time(std::chrono::milliseconds time);
+    /// Ends the transaction and the limit of time.  Returns false if the connection is unusable.
+    [[nodiscard]] bool end_use();
     /// Moves the write-ahead log into the file, as far as readers and the free space allow now.
     void truncate_log();
     /// Lets the write-ahead log grow by this much on a full disk, if the disk has the space now.

@@ -74,8 +74,12 @@ TEST_F(StayingSignedIn, ends_with_a_deletion_and_a_logout) {
     ticket = deposit();
     const auto& alice = node.user("alice");
     const auto login = client::log_in(alice.key, alice.node, {"sessions"});
-    client::Credential{alice.node, client::text_of(login, "access_token")}.post(
-        "/v1/logout", base::Json::object({{"wallet", alice.wallet()}}));
+    Request logout;
+    logout.set_target("POST", "/v1/logout");
+    logout.authorization = "Bearer " + client::text_of(login, "access_token");
+    logout.content_type = "application/json";
+    logout.body = R"({"wallet":")" + alice.wallet() + R"("})";
+    EXPECT_EQ(node.send(logout).status, 200);
     EXPECT_FALSE(resumes(ticket));
 }
 

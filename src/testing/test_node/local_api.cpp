@@ -47,7 +47,7 @@ bool has_marked_token(const api::Request& request) {
                                [](const auto& text) { return inbox::find_mark(text).has_value(); });
 }
 
-api::Response read_stream(const http::Reply& reply) {
+api::Response read_stream(const http::Reply& reply, bool has_status) {
     constexpr std::size_t kPieceBytes = 64 << 10;
     std::array<int, 2> ends{};
     if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
@@ -56,7 +56,9 @@ api::Response read_stream(const http::Reply& reply) {
     reply.take_over()(std::make_unique<http::DetachedConnection>(ends[1], nullptr));
     auto response = *reply;
     while (os::read_some(own_end, kPieceBytes, response.body))
-        if (response.type == "text/event-stream" && response.body.contains("\n\n")) break;
+        if (response.type == "text/event-stream" && response.body.ends_with("\n\n") &&
+            (!has_status || response.body.contains("event: status\n")))
+            break;
     return response;
 }
 
@@ -144,6 +146,7 @@ api::Response LocalApi::answer_once(api::Request request) {
     }
     const bool job_submits = request.audience() == api::Audience::programs && !request.is_safe();
     const bool inbox_submits = has_marked_token(request);
+    const bool has_status = request.query.contains("status=true");
     std::promise<http::Reply> promise;
     auto future = promise.get_future();
     dispatch(std::move(request), respond_to(std::move(promise)));
@@ -157,7 +160,7 @@ api::Response LocalApi::answer_once(api::Request request) {
         sleep_until(
             [&] { return future.wait_for(std::chrono::seconds{0}) == std::future_status::ready; });
     auto reply = future.get();
-    if (reply.take_over()) return read_stream(reply);
+    if (reply.take_over()) return read_stream(reply, has_status);
     if (reply.streamed().read_next)
         throw std::logic_error{"The node of a unit test cannot send a file."};
     reply.finish();

@@ -38,7 +38,7 @@ class LocalApi {
     ~LocalApi();
 
     /// Advances the clock while the request waits.  A streamed response is returned whole, but a
-    /// stream of events ends after the first one.
+    /// stream of events ends after its first message, or with `status=true` after all past events.
     api::Response answer(const api::Request& request);
     [[nodiscard]] client::Clock& clock() { return host_; }
     [[nodiscard]] std::shared_ptr<const engine::View> view() const { return view_.get(); }

@@ -86,6 +86,11 @@ for status, body, expected in ((409, b'{"name":"seq_used"}', jotchain.ApiError),
     fails(expected, client_of(relay, retry_seconds=1).submit, register(5), wallet=alice)
     assert len({sent for _, _, sent in relay.requests if sent}) == 1
 
+# A read is repeated after a proxy's 502.
+relay.requests, relay.answers = [], {"/v1/status": (502, b"")}
+fails(jotchain.ApiError, client_of(relay, retry_seconds=2).request, "/v1/status")
+assert sum("/v1/status" in request for request in relay.requests) > 1
+
 # Only the pinned certificate is accepted.
 secure = node.api.replace("http", "https")
 pinned = jotchain.Client(secure, fingerprint=node.status()["tls"]["fingerprint"], timeout_seconds=300)

@@ -72,7 +72,7 @@ function EarlierList({found}: {found: Found}): VNode {
     [],
     async (signal) => {
       const {rows, hasMore} = await readFirstRows(collection, count, {at, today: day, signal});
-      return {rows: await addTitles(members, rows, signal, at), hasMore};
+      return {rows: await addTitles(members, rows, signal, {at}), hasMore};
     },
     [count],
   );
@@ -81,7 +81,7 @@ function EarlierList({found}: {found: Found}): VNode {
   });
   async function printAll(): Promise<void> {
     const rows = await readPrintedRows(collection, {at, today: day});
-    const titled = await addTitles(members, rows, new AbortController().signal, at);
+    const titled = await addTitles(members, rows, new AbortController().signal, {at});
     setPrintout(<Printout rows={titled} columns={columns} />);
   }
   const file = `${collection}-${day}-${nameZone(offset).replace(":", "")}`;
@@ -132,7 +132,7 @@ function EarlierRecord({found, id}: {found: Found; id: string}): VNode {
   const {collection, at, members} = found;
   const query = useQuery([], async (signal) => {
     const row = await readRecord(collection, id, {at, today: found.day, signal});
-    return row && (await addTitles(members, [row], signal, at))[0];
+    return row && (await addTitles(members, [row], signal, {at}))[0];
   });
   return (
     <Loaded query={query}>

@@ -116,7 +116,11 @@ export function CheckPageState({place, page}: CheckProps): VNode {
   if (problem)
     return (
       <Note kind="bad" title={texts.own.cannotTell}>
-        {listMissingRoles(place).length > 0 ? texts.own.lacksRoles : <span lang="en">{problem}</span>}
+        {listMissingRoles(place).length > 0 ? (
+          texts.own.lacksRoles
+        ) : (
+          <span lang="en">{problem}</span>
+        )}
       </Note>
     );
   if (state === "on") return <Note kind="good" title={texts.own.isCurrent} />;

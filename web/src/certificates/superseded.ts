@@ -4,10 +4,14 @@
 // Only the page can compute these results, from private values.  So this browser remembers what it
 // has found for the present formulas: the id of such a certificate, or that there is none.
 import type {CertificateKind, IssuedRecord} from "jotchain/types";
+import type {DeclaredCertificate} from "../state/certificates";
 import {listRecords, readRecords} from "../state/records";
 import {nodeAddress} from "../state/session";
 import {requestKind} from "./declared";
 import {addStatus, findIssuer, mayReadIssued} from "./status";
+
+/** A kind needs the whole contract, and changes only with it. */
+const kinds = new WeakMap<DeclaredCertificate, CertificateKind | null>();
 
 async function searchSuperseded(kind: CertificateKind, signal: AbortSignal): Promise<string> {
   const owner = findIssuer(kind);
@@ -36,8 +40,14 @@ async function isIssued({issued}: CertificateKind, key: string): Promise<boolean
   return records.length > 0;
 }
 
-export async function hasSuperseded(collection: string, signal: AbortSignal): Promise<boolean> {
-  const kind = await requestKind(collection, signal);
+export async function hasSuperseded(
+  declared: DeclaredCertificate,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const options = {where: {state: "issued"}, limit: 0, private: false, signal};
+  if (!(await listRecords(declared.issued, options)).total) return false;
+  const kind = kinds.get(declared) ?? (await requestKind(declared.collection, signal));
+  kinds.set(declared, kind);
   if (!kind?.rows || !mayReadIssued(kind)) return false;
   const name = `superseded ${nodeAddress} ${kind.issued} ${findIssuer(kind) ?? ""}`;
   const prefix = `${kind.rows.formulas} `;

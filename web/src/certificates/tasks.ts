@@ -32,8 +32,7 @@ async function listKindTasks(
   const outdated = kinds.find(({collection}) => collection === kind.collection)?.outdated;
   if (outdated)
     return [{...place, title: tasks.outdated(formatNumber(outdated)), text: titleOfKind(kind)}];
-  const isDue =
-    !!kind.rows && (await (await import("./superseded")).hasSuperseded(kind.collection, signal));
+  const isDue = !!kind.rows && (await (await import("./superseded")).hasSuperseded(kind, signal));
   return isDue ? [{...place, title: tasks.toReplace, text: titleOfKind(kind)}] : [];
 }
 

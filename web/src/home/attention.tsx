@@ -16,8 +16,6 @@ import {t} from "../texts";
 import {asSentence, formatList, labelOfView} from "../texts/format";
 import {Button, Icon} from "../ui/basics";
 
-const STATUS_MS = 10_000;
-
 function* listNetworkTasks(): Generator<Task> {
   const {refused, changes} = attention.value;
   const requests = attention.value.join_requests  // survival.tsx shows that of this node
@@ -54,18 +52,13 @@ const listViewTasks = (): Task[] => waitingViews.value.map((view) => ({
  * it shows nothing if there is no task.
  */
 export function Attention({counts, isQuiet}: {counts: Counts; isQuiet: boolean}) {
-  // No event says that a miner has gone.
-  useEffect(() => {
-    notify([":inbox-count"]);
-    const timer = setInterval(() => document.hidden || notify([":status"]), STATUS_MS);
-    return () => clearInterval(timer);
-  }, []);
+  useEffect(() => void (inbox.value?.hasInbox() && notify([":inbox-count"])), []);
   const missed = useQuery([":status"], async () =>
     status.value.warnings && (await import("./safety")).listSiteTasks(), [!status.value.warnings]);
   const hasCertificates = certificateKinds.value.some(({actions}) =>
     looksAfterNode() || mayCall(actions.issue)) || mayCall("issue_certificate");
-  const certified = useQuery([":check-page", ":final", ":status"], async (signal) => hasCertificates
-    ? (await import("../certificates/tasks")).listCertificateTasks(signal) : [], [hasCertificates]);
+  const certified = useQuery(hasCertificates ? [":check-page", ":final", ":status"] : [], async (signal) => hasCertificates
+    ? (await import("../certificates/tasks")).listCertificateTasks(signal) : []);
   const tasks = [...inbox.value?.listTasks() ?? [], ...listViewTasks(), ...listNetworkTasks(),
     ...missed.data ?? [], ...certified.data ?? [], ...template.value.useTasks?.(counts) ?? []];
   const isRestored = !!status.value.restore && looksAfterNode();  // it has a list of its own

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The record that belongs to the user, with the rows that refer to it.
+import type {RegisterView} from "jotchain/api";
 import type {Row} from "jotchain/types";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
-import {listDerivedTopics, withDerived} from "../registers/derived";
+import {withDerived} from "../registers/derived";
 import {type Link, listLinksTo} from "../registers/links";
 import {type Member, isForPeople, isMain, isTechnical, listMembers} from "../registers/members";
 import {findPersonalTable, listPersonalTables} from "../registers/own_records";
@@ -15,8 +16,10 @@ import {
   readTitles,
   showValue,
 } from "../registers/titles";
+import {listCountTopics, listRecordTopics, listReferringTopics} from "../registers/topics";
 import {findCertificateKind, titleOfKind} from "../state/certificates";
-import {memberOf} from "../state/descriptions";
+import {memberOf, savedViews} from "../state/descriptions";
+import type {Topic} from "../state/events";
 import {mayReadAny, me, network} from "../state/network";
 import {useQuery} from "../state/query";
 import {VALUES_ONLY, listAllRecords} from "../state/records";
@@ -162,12 +165,15 @@ function Items({title, items, seen}: Group & {seen: number}): VNode {
 
 function OwnRecord(props: Props): VNode {
   const {collection, id} = props;
-  const tables = [collection, ...listLinksTo(collection).map(({member}) => member.scope.name)];
-  const topics = tables.flatMap((table) => [
-    table,
-    findCertificateKind(table)?.issued ?? table,
-    ...listDerivedTopics(table),
-  ]);
+  const links = listLinksTo(collection).map(({member}) => member);
+  const topics = [
+    ...listRecordTopics(collection, id),
+    ...links.flatMap((link) => listReferringTopics(link, id)),
+    ...[collection, ...links.map(({scope}) => scope.name)].flatMap((table) => {
+      const issued = findCertificateKind(table)?.issued;
+      return issued ? `${issued}.state` : [];
+    }),
+  ];
   const query = useQuery([...new Set(topics)], (signal) => readContent(props, signal), [t.locale]);
   const [seen, setSeen] = useSeenHeight(collection);
   return (
@@ -203,11 +209,16 @@ function OwnRecord(props: Props): VNode {
 }
 
 /** `isAll` says that the user has no role besides those that open these records. */
-export type OwnSections = {sections: VNode[]; isAll: boolean};
+export type OwnSections = {
+  sections: VNode[];
+  isAll: boolean;
+  listCountTopics: (table: string, view?: string) => Topic[];
+};
 
 export async function findOwnSections(signal: AbortSignal): Promise<OwnSections> {
   const sections: VNode[] = [];
   const personal: string[] = [];
+  const own: Topic[] = [];
   for (const table of listPersonalTables()) {
     const {column, roles} = findPersonalTable(table)!;
     const where = {[column]: walletId.value ?? ""};
@@ -219,8 +230,16 @@ export async function findOwnSections(signal: AbortSignal): Promise<OwnSections>
     })) {
       sections.push(<OwnRecord key={`${table}/${key}`} collection={table} id={key} />);
       personal.push(...roles);
+      own.push(`${table}/${key}`);
     }
   }
   const hasOtherRole = me.value?.roles.some((role) => !personal.includes(role));
-  return {sections, isAll: sections.length > 0 && !hasOtherRole};
+  const findView = (table: string, view?: string): RegisterView | undefined =>
+    savedViews.value.find((one) => one.table === table && one.name === view);
+  return {
+    sections,
+    isAll: sections.length > 0 && !hasOtherRole,
+    listCountTopics: (table, view) =>
+      listCountTopics(table, findView(table, view)?.where ?? [], own),
+  };
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import {isOwnView, listOwnTables} from "../registers/own_tables";
 import {listViews} from "../state/collections";
-import {savedViews} from "../state/descriptions";
+import {describeCollection, isDeclared, savedViews} from "../state/descriptions";
 import {collections, hasRole, looksAfterNode, me} from "../state/network";
 import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";
@@ -15,27 +15,29 @@ import {Button, Empty, Icon, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {listAdmins} from "../widgets/values";
 import {Activity} from "./activity";
-import {Attention} from "./attention";
+import type {OwnSections} from "./own_record";
 import {SearchButton} from "./search";
 
-function ViewCount({collection, view}: {collection: string; view?: string}) {
-  const {data} = useQuery([collection],
+type CountProps = {collection: string; view?: string; own?: OwnSections};
+
+function ViewCount({collection, view, own}: CountProps) {
+  const {data} = useQuery(own?.listCountTopics(collection, view) ?? [collection],
     (signal) => listRecords(collection, {view, limit: 0, signal}), [savedViews.value, view]);
   if (data?.total === undefined) return null;
   const count = formatNumber(data.total);
   return <>{data.undecided === data.undecided_erased ? count : data.total > 0 && t.home.atLeast(count)}</>;
 }
 
-const Tables = ({counts}: {counts: Counts}) => <section>
+const Tables = ({counts, own}: {counts: Counts; own?: OwnSections}) => <section>
   <h2>{t.home.tables}</h2>
   <ul class="tables">{listOwnTables().map(({name, to, label, icon}) => <li key={name}>
     <a href={linkTo(...to)}>
       <Icon name={icon}/><b>{label}</b> <span>{readsSomeRows(name)
-        ? <ViewCount collection={name}/> : formatNumber(counts.get(name) ?? 0)}</span>
+        ? <ViewCount collection={name} own={own}/> : formatNumber(counts.get(name) ?? 0)}</span>
     </a>
     {listViews(name).filter((view) => isOwnView(name, view.name)).map((view) =>
       <a class="view" key={view.name} href={linkTo(...view.to)}>
-        {view.label} <span><ViewCount collection={name} view={view.name}/></span>
+        {view.label} <span><ViewCount collection={name} view={view.name} own={own}/></span>
       </a>)}
   </li>)}</ul>
 </section>;
@@ -60,10 +62,17 @@ export function Safety({part}: {part: "Isolation" | "Prompts" | "Problems" | "Up
   return Part ? <Part/> : null;
 }
 
+/** A column of the key changes only when a row comes or goes. */
+const listSizeTopics = () => template.value.useTasks ? collections.value
+  : listOwnTables().filter(({name}) => !readsSomeRows(name))
+    .map(({name}) => isDeclared(name) ? `${name}.${describeCollection(name).key[0]}` : name);
+
 export function HomePage() {
-  const own = useQuery(collections.value, async (signal) =>
-    me.value && (await import("./own_record")).findOwnSections(signal), [me.value]).data;
-  const sizes = useQuery([":block"], async (): Promise<Counts> =>
+  const personal = useQuery(me.value ? [`wallets/${me.value.id}`, "epochs"] : [], async (signal) =>
+    me.value && (await import("./own_record")).findOwnSections(signal), [me.value]);
+  const [own, isKnown] = [personal.data, !me.value || !!personal.data || !!personal.error];
+  const Attention = useQuery([], async () => me.value && import("./attention"), [!me.value]).data?.Attention;
+  const sizes = useQuery(["epochs", ...listSizeTopics()], async (): Promise<Counts> =>
     new Map((await client.collections()).map(({name, count}) => [name, count])));
   const hasRegister = collections.value.length > 0;
   const signIn = <Button class="main" href="#sign-in">{t.common.signIn}</Button>;
@@ -75,13 +84,13 @@ export function HomePage() {
       <Note kind="lock" title={t.errors.signedOut} buttons={signIn}>{t.home.visitorAdvice}</Note>}
     {looksAfterNode() && <Safety part="Prompts"/>}
     <Loaded query={sizes}>{(counts) => <>
-      {me.value &&
+      {Attention &&
         <Attention key={!!template.value.useTasks} counts={counts} isQuiet={!!own?.sections.length}/>}
       {me.value && own?.sections}
-      {hasRegister && <Tables counts={counts}/>}
+      {hasRegister && isKnown && <Tables counts={counts} own={own}/>}
     </>}</Loaded>
     {looksAfterNode() && <Safety part="Problems"/>}
-    {!own?.isAll && <Activity/>}
+    {isKnown && !own?.isAll && <Activity/>}
     {looksAfterNode() && <Safety part="Upkeep"/>}
   </>;
 }

@@ -166,12 +166,12 @@ export async function addTitles(
   members: Member[],
   rows: Row<unknown>[],
   signal: AbortSignal,
-  at?: number,
+  options: {at?: number; kept?: Titles} = {},
 ): Promise<TitledRow[]> {
   const titles = await readTitles(
     members,
     rows.map(({value}) => value),
-    {at, signal},
+    {...options, signal},
   );
   return rows.map((row): TitledRow => ({...row, titles}));
 }

@@ -4,6 +4,7 @@ import type {RecordName} from "jotchain/types";
 import type {VNode} from "preact";
 import {describeRefusal, isAboutOwner} from "../forms/refusals";
 import {makeTitle} from "../registers/titles";
+import {narrowToRecord} from "../registers/topics";
 import {me} from "../state/network";
 import {useQuery} from "../state/query";
 import {readRecords} from "../state/records";
@@ -74,7 +75,11 @@ export function LinkedTable(props: Props): VNode {
   const {collection, rows, columns} = props;
   const possible = listLinkedOffers(props.parent.collection, collection);
   const {data: offers = [], isLoading} = useQuery(
-    [...new Set(possible.flatMap(({called}) => called.collections))],
+    narrowToRecord(
+      possible.flatMap(({called}) => called.collections),
+      props.parent.collection,
+      props.parent.key,
+    ),
     async (signal) => (possible.length > 0 ? readOffers(props, signal) : []),
     [
       rows.map(({key}) => key),

@@ -9,6 +9,7 @@ import {type Refusal, isAboutOwner, isAboutReferences, isAboutRevision} from "..
 import {makeUpdate, revisionOf} from "../forms/revisions";
 import {propertyOf} from "../registers/properties";
 import {fitsStep, identifyStep, joinSteps, listOwnSteps} from "../registers/rights";
+import {narrowToRecord} from "../registers/topics";
 import {
   type Verb,
   describeAction,
@@ -228,7 +229,11 @@ export function useOffers(record: StoredRecord, value: unknown): Offer[] | undef
   const offers = [...listOffers(record.collection, value), ...steps].filter((offer) =>
     fits(offer, record, value !== undefined),
   );
-  const topics = [...new Set(offers.flatMap(({called}) => called.collections))];
+  const topics = narrowToRecord(
+    offers.flatMap(({called}) => called.collections),
+    record.collection,
+    record.key,
+  );
   const {data}: Query<Map<string, Refusal | undefined>> = useQuery(
     topics,
     async (signal) =>

@@ -6,17 +6,18 @@ import {describeNeed} from "../forms/missing_rights";
 import {StoredReaders, listFurtherReaders} from "../forms/readers";
 import {describeRefusal, isAboutOwner} from "../forms/refusals";
 import {findCreate, revisionOf, takesRevision} from "../forms/revisions";
-import {isStoredPrivately, listDerivedTopics} from "../registers/derived";
+import {isStoredPrivately} from "../registers/derived";
 import {listLinksTo} from "../registers/links";
 import {type Member, toCurrentForm} from "../registers/members";
 import {fitsStep, identifyStep, joinSteps, listSteps} from "../registers/rights";
 import {commentOfCollection} from "../registers/scope";
 import {type Titles, makeTitle, readTitles} from "../registers/titles";
+import {listRecordTopics, listTitleTopics} from "../registers/topics";
 import {applyStates} from "../state/cells";
 import {findChange} from "../state/changes";
 import {describeCollection, findRegisterAction, hasPrivate} from "../state/descriptions";
 import {hasDocuments} from "../state/documents";
-import {maySeeReads, me, nameOrganisation} from "../state/network";
+import {mayReadAny, maySeeReads, me, nameOrganisation} from "../state/network";
 import {useQuery} from "../state/query";
 import {readRecord} from "../state/records";
 import {listReadRules} from "../state/rights";
@@ -79,9 +80,10 @@ async function readFound(
   {collection, id, members}: Props,
   signal: AbortSignal,
 ): Promise<Found | null> {
+  const reading = readRecord(collection, id, {signal});
   const [shown, stored] = await Promise.all([
-    readRecord(collection, id, {signal}),
-    readRecord(collection, id, {private: false, signal}),
+    reading,
+    mayReadAny(collection) ? readRecord(collection, id, {private: false, signal}) : reading,
   ]);
   if (shown)
     return {
@@ -311,10 +313,9 @@ export function RecordPage(props: Props): VNode {
   // The erasure of a deleted record changes no record, so no event tells of it.
   const query = useQuery(
     [
-      collection,
-      "epochs",
-      ...members.flatMap(({target}) => target ?? []),
-      ...listDerivedTopics(collection),
+      ...listRecordTopics(collection, id),
+      ...listTitleTopics(members),
+      ...(hasPrivate(collection) ? [":values"] : []),
     ],
     (signal) => readFound(props, signal),
     [change?.state.value === "waiting"],

@@ -4,10 +4,11 @@ import type {RecordName} from "jotchain/types";
 import type {VNode} from "preact";
 import {openCall} from "../forms/call";
 import {makeCellDraft} from "../forms/cells";
-import {listDerivedTopics} from "../registers/derived";
+import {useKeptTitles} from "../registers/kept_titles";
 import type {Link} from "../registers/links";
 import {type Member, withInnerReferences} from "../registers/members";
 import {commentOfCollection} from "../registers/scope";
+import {listReferringTopics} from "../registers/topics";
 import {describeAction, memberOf} from "../state/descriptions";
 import {FIRST_VIEW, setView} from "../state/list_views";
 import {mayCall} from "../state/network";
@@ -63,11 +64,8 @@ function AddButton({members, member, id}: ListProps): VNode | null {
 function ReferringList({members, member, id, derived}: ListProps & {derived: unknown}): VNode {
   const collection = member.scope.name;
   const filters = [{member: member.name, refers: id}];
-  const topics = [
-    collection,
-    ...members.flatMap(({target}) => target ?? []),
-    ...listDerivedTopics(collection),
-  ];
+  const topics = listReferringTopics(member, id);
+  const kept = useKeptTitles(members);
   const columns = makeColumns(collection, members, {
     leftOut: member.isList ? undefined : member.name,
   });
@@ -83,7 +81,7 @@ function ReferringList({members, member, id, derived}: ListProps & {derived: unk
         limit: isLong ? LONG_ROWS_MAX : ROWS_MAX,
         signal,
       });
-      return {rows: await addTitles(members, records, signal), total};
+      return {rows: await addTitles(members, records, signal, {kept: kept.current}), total};
     },
     [filters, isLong],
   );

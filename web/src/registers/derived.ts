@@ -13,7 +13,7 @@ import {type Member, listMembers, readMember} from "./members";
 import {listTestedTables} from "./paths";
 import {scopeOfCollection} from "./scope";
 
-const NEW_DAY: Topic = ":day";
+export const NEW_DAY: Topic = ":day";
 const DAY_CHECK_MS = 60_000;
 /** A text, the rest of an aggregate, a function with its bracket, or the path of a member. */
 const FORMULA_WORD = /"(?:\\.|[^"\\])*"|\bby [^)]*|[\w.]+\(?/g;

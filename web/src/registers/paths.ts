@@ -53,7 +53,7 @@ export function listWithPaths<M extends Member>(
   ];
 }
 
-function listReadTables(collection: string, condition: RegisterCondition): string[] {
+export function listReadTables(collection: string, condition: RegisterCondition): string[] {
   const {collection: searched, where = [], member = ""} = condition;
   if (searched) return [searched, ...where.flatMap((one) => listReadTables(searched, one))];
   return listPathSteps(collection, member)

@@ -15,6 +15,9 @@ import {labelChoice} from "./scope";
 /** By `COLLECTION/KEY`. */
 export type Titles = Map<string, string>;
 
+/** The titles in `kept` are not read again, and it gets the new ones. */
+type TitleOptions = ListOptions & {kept?: Titles};
+
 const PLACEHOLDER = /\{(\w+)\}/g;
 /** A title can contain the title of another record, and records can refer to each other. */
 const DEPTH_MAX = 2;
@@ -115,7 +118,7 @@ function isTableOfNames(collection: string): boolean {
 async function titleRows(
   collection: string,
   rows: Row<unknown>[],
-  options: ListOptions,
+  options: TitleOptions,
   depth: number,
 ): Promise<string[]> {
   const used = listTitleMembers(collection);
@@ -143,7 +146,7 @@ export const findTitles = (
 export async function readTitles(
   members: Member[],
   records: unknown[],
-  options: ListOptions = {},
+  {kept, ...options}: TitleOptions = {},
   depth = 0,
 ): Promise<Titles> {
   const references =
@@ -153,17 +156,21 @@ export async function readTitles(
           members.flatMap((member) => listReferences(member, memberOf(record, member.name))),
         );
   const titles: Titles = new Map();
+  for (const name of references.map((one) => one.join("/")))
+    if (kept?.has(name)) titles.set(name, kept.get(name)!);
   await Promise.all(
     [...new Set(references.map(([target]) => target))].map(async (collection) => {
       // A member without a description may be a long text, which can be no key.
       const keys = references.flatMap(([target, key]) =>
-        target === collection && key.length <= 128 ? key : [],
+        target === collection && key.length <= 128 && !titles.has(`${target}/${key}`) ? key : [],
       );
       const read = await readRecords(collection, keys, options).catch(ignoreUnknown);
       const rows = [...(read?.values() ?? [])];
-      const found = await titleRows(collection, rows, options, depth + 1);
+      const found = await titleRows(collection, rows, {...options, kept}, depth + 1);
       rows.forEach(({key}, index) => titles.set(`${collection}/${key}`, found[index]));
     }),
   );
+  // Deeper titles can be cut short.
+  if (depth === 0) titles.forEach((title, name) => kept?.set(name, title));
   return titles;
 }

@@ -13,7 +13,7 @@ import type {ComponentChildren} from "preact";
 import {t} from "../texts";
 import {describeError, describeMessage} from "./errors";
 import {keepRunning, markOffline, notify, offlineSince} from "./events";
-import {functions, looksAfterNode} from "./network";
+import {functions, looksAfterNode, noteFinal} from "./network";
 import {acceptsReaders} from "./readers";
 import {client, isInTerminal, walletId} from "./session";
 
@@ -172,8 +172,8 @@ export class Change {
 
   async follow(accepted: Accepted) {
     const refresh = () =>
-      this.#refresh(accepted).catch(() => setTimeout(notify, RETRY_MS, [accepted.id]));
-    const stop = keepRunning([":transaction", ":block", ":final", accepted.id], () =>
+      this.#refresh(accepted).catch(() => setTimeout(notify, RETRY_MS, [`:${accepted.id}`]));
+    const stop = keepRunning([":transaction", `:${accepted.id}`], () =>
       this.transaction?.final ? copyChecks.run(refresh) : refresh());
     const timer = setTimeout(() => {
       if (!this.transaction?.final) this.note.value = t.changes.slow;
@@ -190,12 +190,13 @@ export class Change {
   #update(transaction: Transaction) {
     const {id, status, shared, failure, reason} = this.transaction = transaction;
     const state = decideOutcome(transaction);
+    if (transaction.final) noteFinal(transaction.height);
     if (state === "lost" || state === "refused")
       return this.#refuse(describeMessage(failure?.message ?? reason ?? t.states.refused));
     if (state !== "waiting")
       this.description = this.#describeApplied?.(transaction) ?? this.description;
     // No event says that a second node has received the block.
-    if (status === "in_block" && !shared) setTimeout(notify, 500, [id]);
+    if (status === "in_block" && !shared) setTimeout(notify, 500, [`:${id}`]);
     this.isAlone.value =
       state !== "waiting" && transaction.private === "only_here" && looksAfterNode();
     if (state !== this.state.value && !this.accepted.value?.proposed)

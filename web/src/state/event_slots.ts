@@ -2,8 +2,9 @@
 // A browser opens only six connections to a node, for all of its tabs together, and a stream of
 // events keeps one.  So a tab needs one of three locks for a stream.  The other tabs ask regularly.
 import {sleep} from "jotchain/time";
-import {listen, notify} from "./events";
+import {notify} from "./events";
 import {status} from "./network";
+import {listen} from "./stream";
 
 /** Hidden tabs have their own slot, so that they cannot slow down the tabs that the user sees. */
 const SLOTS = {visible: ["events 1", "events 2"], hidden: ["events of a hidden tab"]};

@@ -1,12 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
-// One stream of events tells the whole application what to read again.
+// Each part of the application says after which events it must read again.
 import {signal} from "@preact/signals";
-import {watchEvents} from "jotchain/events";
 import {sleep} from "jotchain/time";
-import {client} from "./session";
 
-/** The name of a collection, or one of the topics that begin with a colon. */
-export type Topic = ":block" | ":final" | ":attention" | ":transaction" | (string & {});
+/**
+ * `TABLE` is any change in a table, and `TABLE.COLUMN` one in this column.  `TABLE/KEY` is a change
+ * of this record, or of one that refers to it.  All other topics begin with a colon:
+ *
+ * - `:block`, `:final`, `:attention` and `:transaction` are the events with these names.
+ * - `:wallet` is a change of the user's own wallet.
+ * - `:values` says that private values have arrived or were deleted.  `:delivered` does so only
+ *   after a list has lacked one.
+ */
+export type Topic = string;
 
 /** The time since which the node does not answer, in seconds. */
 export const offlineSince = signal<number | undefined>(undefined);
@@ -16,11 +22,28 @@ export const markOffline = () => void (offlineSince.value ??= Date.now() / 1000)
 const RUN_SECONDS_MIN = 0.3;
 
 const subscribers = new Set<{topics: Topic[]; run: () => void}>();
+/** The stream of events sets this, because it asks the node only for what somebody follows. */
+export const hooks = {onTopics: () => {}};
+
+export const listTopics = (): Topic[] => [...new Set([...subscribers].flatMap((one) => one.topics))];
+
+export function notifyIf(isConcerned: (topics: Topic[]) => boolean) {
+  for (const {topics, run} of [...subscribers]) if (isConcerned(topics)) run();
+}
 
 /** Runs the subscribers of these topics, by default all. */
-export function notify(topics?: Topic[]) {
-  for (const subscriber of [...subscribers])
-    if (!topics || subscriber.topics.some((topic) => topics.includes(topic))) subscriber.run();
+export const notify = (topics?: Topic[]) =>
+  notifyIf((own) => !topics || own.some((topic) => topics.includes(topic)));
+
+/** Calls `run` after each event of a topic.  Returns the function that ends this. */
+export function watch(topics: Topic[], run: () => void) {
+  const subscriber = {topics, run};
+  subscribers.add(subscriber);
+  hooks.onTopics();
+  return () => {
+    subscribers.delete(subscriber);
+    hooks.onTopics();
+  };
 }
 
 /**
@@ -28,33 +51,20 @@ export function notify(topics?: Topic[]) {
  * run.  The task must not throw.  Returns the function that ends this.
  */
 export function keepRunning(topics: Topic[], task: () => Promise<unknown>) {
-  let isRunning = false;
-  let isDue = false;
-  const subscriber = {topics, async run() {
+  let [isRunning, isDue, isStopped] = [false, false, false];
+  async function run() {
     isDue = true;
     if (isRunning) return;
-    for (isRunning = true; isDue && subscribers.has(subscriber);) {
+    for (isRunning = true; isDue && !isStopped;) {
       isDue = false;
       await Promise.all([task(), sleep(RUN_SECONDS_MIN)]);
     }
     isRunning = false;
-  }};
-  subscribers.add(subscriber);
-  subscriber.run();
-  return () => void subscribers.delete(subscriber);
-}
-
-export async function listen(wallet: string | undefined, signal: AbortSignal) {
-  // Pages may have read before the stream was open.  After its end, a request finds out whether
-  // the node still answers.
-  const onState = (state: string) => {
-    if (state === "open") notify();
-    if (state === "reconnecting") notify([":final"]);
-  };
-  const options = {blocks: true, finality: true, attention: true, wallet, signal, onState};
-  for await (const event of watchEvents(client, options)) {
-    if (event.type === "block") notify([":block", ...event.collections]);
-    else if (event.type === "reorg" || event.type === "reset") notify();
-    else notify([`:${event.type}`]);
   }
+  const stop = watch(topics, run);
+  run();
+  return () => {
+    isStopped = true;
+    stop();
+  };
 }

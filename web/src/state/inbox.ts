@@ -55,7 +55,7 @@ export const listTasks = (): Task[] => [
 ];
 
 function followCounts(wallet: string): () => void {
-  const stop = keepRunning([":inbox", ":inbox-count", "wallets"], async () => {
+  const stop = keepRunning([":inbox", ":inbox-count", ":wallet", "roles"], async () => {
     const answer = await client.request("/v1/inbox").catch((error: unknown) => ({error}));
     if (wallet !== walletId.value) return;
     refusal.value = hasStatus(answer.error, 403, 500) ? answer.error : undefined;

@@ -9,10 +9,10 @@ import type {
 import {findLanguage} from "../texts";
 import {isOfCertificate} from "./certificates";
 import {
-  contracts, describeAction, hasDeclaredRights, hasDividedUpdate, isHiddenCollection,
+  contracts, describeAction, hasDividedUpdate, isHiddenCollection,
 } from "./descriptions";
 import {isOfEditor} from "./editors";
-import {type Topic, keepRunning, markOffline, notify, offlineSince} from "./events";
+import {type Topic, keepRunning, markOffline, notify, notifyIf, offlineSince, watch} from "./events";
 import "./labels";
 import {sortTables} from "./registers";
 import {listReadRules, loadRights, rights} from "./rights";
@@ -30,7 +30,7 @@ export type Member = {
   held?: true;
 };
 type Network = With<Api.Network, "contract_faults" | "contract_notices" | "unguarded_roles">;
-export type Status = With<Api.Status, "protocol_version" | "failed_leaders">;
+export type Status = With<Api.Status, "protocol_version" | "failed_leaders" | "event_position" | "summary">;
 
 export type NextStep = NonNullable<Api.Survival["next"]>;
 export type Backup = NonNullable<Api.PrivateStatus["backup"]>;
@@ -51,7 +51,21 @@ export const members = signal(new Map<string, Member>());
 export const organisations = signal(new Map<string, Organisation>());
 export const attention = signal(NO_ATTENTION);
 
-export const finalHeight = computed(() => status.value.finality.final.height);
+/** Where the stream of events continues.  All that the page shows is at least that new. */
+export const position = {id: "", timeMs: 0};
+/** A list has lacked a private value that can still arrive. */
+export const awaited = {hasValues: false};
+
+let stopFollowingFinal = () => {};
+/** It can be too low, except while something shows it. */
+export const finalHeight = signal(0, {
+  watched() {
+    stopFollowingFinal = watch([":final"], () => {});
+    notify([":status"]);
+  },
+  unwatched: () => stopFollowingFinal(),
+});
+export const noteFinal = (height = 0) => void (finalHeight.value = Math.max(finalHeight.peek(), height));
 export const me = computed(() => members.value.get(walletId.value ?? ""));
 export const admins = computed(() => [...members.value.values()]
   .filter(({roles, revoked}) => roles.includes("admin") && !revoked));
@@ -132,7 +146,8 @@ export const readableCollections = computed(() => wholeCollections.value + [...r
 export const labelLanguage = {wanted: findLanguage().code, loaded: signal("")};
 
 const RETRY_MS = 3000;
-const DELETION_MS = 15_000;
+/** No event says that a site has gone, or that a backup is late. */
+const UPKEEP_MS = 10_000;
 
 /** The promise is fulfilled after the first success. */
 function follow(topics: Topic[], until: AbortSignal | undefined, load: () => Promise<unknown>) {
@@ -143,22 +158,38 @@ function follow(topics: Topic[], until: AbortSignal | undefined, load: () => Pro
   });
 }
 
+function compareSummaries(before: Api.StatusSummary, now: Api.StatusSummary) {
+  if (before.state !== now.state) notify([":rights"]);
+  // If one of these counts falls, private values have arrived or were deleted.
+  const hasFallen =
+    (["missing", "cleared", "values"] as const).some((count) => now[count] < before[count]);
+  // A value can arrive after a page has asked for it, and before any status counts it as missing.
+  if (!hasFallen && !(now.values > before.values && status.peek().connected_nodes)) return;
+  const topics = [":values", ...awaited.hasValues ? [":delivered"] : [], ...status.peek().private?.reads ?? []];
+  awaited.hasValues = false;
+  notifyIf((own) => own.some((topic) => topics.includes(topic) || (hasFallen && topic === ":block")) ||
+    (hasFallen && own.length === 0));
+}
+
+/** An event can be older than the last status, so it is compared with the event before it. */
+let streamedSummary: Api.StatusSummary;
+
+export function noteSummary(summary: Api.StatusSummary) {
+  if (summary.state !== streamedSummary.state) notify([":status"]);
+  compareSummaries(streamedSummary, streamedSummary = summary);
+}
+
 async function loadStatus() {
   const loaded: Status = await client.requestShared("/v1/status");
-  const wasOffline = offlineSince.peek();
+  const [before, wasOffline] = [status.peek(), offlineSince.peek()];
   offlineSince.value = undefined;
-  const [before, now] = [status.peek()?.private, loaded.private];
-  // If one of these counts falls, private values have arrived or were deleted.
-  const hasFallen = before && now &&
-    (["missing", "cleared", "values"] as const).some((count) => now[count] < before[count]);
-  if (wasOffline || hasFallen) notify();
-  // A value can arrive after a page has asked for it, and before any status counts it as missing.
-  else if (before && now && now.values > before.values) notify(now.reads);
-  if (before?.only_here !== now?.only_here ||
-    status.value?.attachments?.only_here !== loaded.attachments?.only_here) notify([":transaction"]);
-  if (before?.is_current !== now?.is_current || `${before?.reads}` !== `${now?.reads}`)
-    notify([":rights"]);
   status.value = loaded;
+  noteFinal(loaded.finality.final.height);
+  if (wasOffline) notify();
+  if (!isLoaded.peek()) return;
+  compareSummaries(before.summary, loaded.summary);
+  if (before.private?.only_here !== loaded.private?.only_here ||
+    before.attachments?.only_here !== loaded.attachments?.only_here) notify([":transaction"]);
 }
 
 /** Applies the rules of docs/SPEC.md, "Organisations", to the record of a wallet. */
@@ -170,9 +201,19 @@ function readMember(id: string, record: Member): Member {
     revoked: record.revoked ?? own?.suspended};
 }
 
+let isLoadingMembers = false;
+
+export function applyWallet({key: id, value}: Api.RecordEvent) {
+  if (isLoadingMembers || !value) notify([":members"]);
+  else members.value = new Map(members.value).set(id, readMember(id, value as Member));
+  if (id === walletId.value) notify([":wallet"]);
+}
+
 async function loadMembers() {
+  isLoadingMembers = true;
   const [records, all]: [Record<string, Member>, Organisation[]] =
-    await Promise.all([client.request("/v1/state/wallets"), client.organisations()]);
+    await Promise.all([client.request("/v1/state/wallets?keys=false"), client.organisations()])
+      .finally(() => isLoadingMembers = false);
   batch(() => {
     organisations.value = new Map(all.map((one) => [one.id, one]));
     members.value = new Map(Object.entries(records).map(([id, one]) => [id, readMember(id, one)]));
@@ -205,16 +246,21 @@ async function loadFunctions(loadTemplate: TemplateLoader) {
 function followNetwork(loadTemplate: TemplateLoader) {
   const controller = new AbortController();
   const {signal} = controller;
-  follow([":attention", ":transaction", "wallets", "changes"], signal,
-    async () => attention.value = await client.attention());
-  Promise.all([
-    follow(["params", "functions"], signal,
-      async () => network.value = await client.request("/v1/network")),
-    follow([":status", ":block", ":final"], signal, loadStatus),
-    follow([":language", "functions", "epochs"], signal, () => loadFunctions(loadTemplate)),
-    follow(["wallets", "roles"], signal, loadMembers),
-    follow([":rights", "wallets", "roles", "functions", "epochs"], signal, loadRights),
-  ]).then(() => isLoaded.value = !signal.aborted);
+  // The status comes first, so that its position is older than all else.
+  follow([":status"], signal, loadStatus).then(() => {
+    if (signal.aborted) return;
+    Object.assign(position, {id: status.value.event_position, timeMs: Date.now()});
+    streamedSummary = status.value.summary;
+    follow([":requests", ":transaction", ":wallet", "changes"], signal,
+      async () => attention.value = await client.attention());
+    return Promise.all([
+      follow(["params", "functions"], signal,
+        async () => network.value = await client.request("/v1/network")),
+      follow([":language", "functions", "epochs"], signal, () => loadFunctions(loadTemplate)),
+      follow([":members", "roles"], signal, loadMembers),
+      follow([":rights", ":wallet", "roles", "functions", "epochs"], signal, loadRights),
+    ]);
+  }).then(() => isLoaded.value = !signal.aborted);
   return () => {
     controller.abort();
     // The next visitor of a closed network must not find the names of its members.
@@ -234,20 +280,17 @@ async function loadWelcome() {
 
 /** Returns when the node has said whether its network is closed. */
 export async function loadNetwork(loadTemplate: TemplateLoader) {
-  // No event says that private values have arrived, or were copied or deleted, or have lost a copy.
+  // No event says that private values were copied, or have lost a copy.
   setInterval(() => {
-    const values = status.value?.private;
-    const isUnsettled = status.value?.attachments?.only_here || status.value?.cannot_save ||
-      attention.value.waiting.length > 0 ||
-      (values && (!values.is_current || values.missing || values.only_here));
-    if (offlineSince.value || (walletId.value && isUnsettled)) notify([":status"]);
+    const isAlone = status.value?.attachments?.only_here || status.value?.private?.only_here;
+    if (offlineSince.value || (looksAfterNode() && isAlone)) notify([":status"]);
   }, RETRY_MS);
-  setInterval(() => {
-    if (walletId.value && status.value?.private && !document.hidden) notify([":status"]);
-    // A manager's acceptance of reading rights has no event either.
-    if (hasDeclaredRights() && !document.hidden) notify([":rights"]);
-  }, DELETION_MS);
-  effect(() => void (walletId.value && queueMicrotask(notify)));
+  setInterval(() => looksAfterNode() && !document.hidden && notify([":status"]), UPKEEP_MS);
+  // Only a few people need each block, and the requests to join.
+  const needsAll = computed(looksAfterNode);
+  effect(() => needsAll.value ? watch([":block", ":final"], () => notify([":status"])) : undefined);
+  effect(() => needsAll.value ? watch([":attention", "wallets"], () => notify([":requests"])) : undefined);
+  effect(() => void (walletId.value && isLoaded.peek() && queueMicrotask(notify)));
   await follow([":status"], undefined, loadWelcome);
   effect(() => isOutside.value ? undefined : untracked(() => followNetwork(loadTemplate)));
 }

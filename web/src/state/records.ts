@@ -8,7 +8,7 @@ import type {
 import {t} from "../texts";
 import {writeToday} from "../texts/format";
 import {describeCollection} from "./descriptions";
-import {mayReadAny, readableCollections} from "./network";
+import {awaited, mayReadAny, noteFinal, readableCollections} from "./network";
 import {client} from "./session";
 
 /** Says by digest why the node has not revealed a value to a reader. */
@@ -16,7 +16,10 @@ export const missingValues = new Map<string, PrivateItem>();
 /** Says by digest which organisations a value is for. */
 export const valueReaders = new Map<string, string[]>();
 
-function noteMissing<T extends Page>(page: T) {
+function noteMissing<T extends Page & {records?: Row<unknown>[]}>(page: T) {
+  noteFinal(page.final);
+  const marks = JSON.stringify([page.private, page.records?.map(({derived}) => derived)]);
+  awaited.hasValues ||= !!page.undecided || marks.includes("not_delivered");
   for (const [digest, ids] of Object.entries(page.readers ?? {})) valueReaders.set(digest, ids);
   for (const [digest, item] of Object.entries(page.private ?? {})) missingValues.set(digest, item);
   return page;

@@ -21,8 +21,10 @@ import {ReadingNote} from "../records/reading_note";
 import {columnOf} from "../registers/columns";
 import {isConcealed} from "../registers/concealed";
 import {isStoredPrivately, listDerivedTopics} from "../registers/derived";
+import {type KeptTitles, useKeptTitles} from "../registers/kept_titles";
 import {type Member, withInnerReferences} from "../registers/members";
 import {commentOfCollection, labelIn, scopeOfCollection} from "../registers/scope";
+import {listTitleTopics} from "../registers/topics";
 import {PublishingPrompt} from "../sharing/prompts";
 import {contracts, describeCollection} from "../state/descriptions";
 import {describeError} from "../state/errors";
@@ -69,7 +71,11 @@ const listFilterable = (members: Member[]): Member[] =>
   withInnerReferences(members).filter((member) => listConditions(member).length > 0);
 
 /** An address or a new version of the contract can lack what the user has chosen. */
-function makeList({collection, members, added, view, own}: Props, chosen: View): ShownList {
+function makeList(
+  {collection, members, added, view, own}: Props,
+  chosen: View,
+  kept: KeptTitles,
+): ShownList {
   const usual = makeColumns(collection, members, {shown: chosen.columns});
   const columns: TableColumn[] = [
     ...(isPhone.value && !chosen.columns ? putTitleLast(collection, usual) : usual),
@@ -103,7 +109,9 @@ function makeList({collection, members, added, view, own}: Props, chosen: View):
       chosen.totals,
     ),
     extend: async (rows, signal) =>
-      addTitles(members, (await added.extend?.(rows, signal)) ?? rows, signal),
+      addTitles(members, (await added.extend?.(rows, signal)) ?? rows, signal, {
+        kept: kept.current,
+      }),
   };
 }
 
@@ -267,7 +275,7 @@ export function CollectionPage(given: Props): VNode {
   const change: Change = (part) => setView(id, {...(views.value.get(id) ?? chosen), ...part});
   const sheet = worksheetOf(id, collection);
   void rights.value; // They say which cells of the list are open.
-  const list = (sheet.list = makeList({...given, members}, chosen));
+  const list = (sheet.list = makeList({...given, members}, chosen, useKeptTitles(members)));
   useNewColumns(list, chosen, change);
   function showColumns(columns: string[]): void {
     if (!view && !own) rememberColumns(collection, members, columns);
@@ -280,6 +288,7 @@ export function CollectionPage(given: Props): VNode {
       "epochs",
       ...members.flatMap(({target}) => target ?? []),
       ...listDerivedTopics(collection),
+      ...listTitleTopics(members),
       ...(added.topics ?? []),
     ]),
   ];

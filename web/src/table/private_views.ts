@@ -111,7 +111,7 @@ const followed = computed(
   () =>
     walletId.value &&
     status.value?.private?.is_current &&
-    ["wallets", ...nodeViews.value.map(({collection}) => collection)].join(),
+    [":wallet", ...nodeViews.value.map(({collection}) => collection)].join(),
 );
 
 effect(() => {

@@ -11,7 +11,7 @@ import {ReadingNote} from "../records/reading_note";
 import {RecordPage} from "../records/record_page";
 import {withDerived} from "../registers/derived";
 import {listMembers} from "../registers/members";
-import {isHiddenCollection, savedViews} from "../state/descriptions";
+import {isDeclared, isHiddenCollection, savedViews} from "../state/descriptions";
 import {lastTable} from "../state/last_table";
 import {collections} from "../state/network";
 import {type OwnView, listOwnViews} from "../state/own_views";
@@ -37,7 +37,7 @@ type RecordsProps<V> = {
 export function Records<V>(props: RecordsProps<V>) {
   const {collection, id, view, own, list = {}, record} = props as RecordsProps<unknown>;
   useLayoutEffect(() => void (lastTable.name = collection));
-  const query = useQuery([collection], () => client.collections());
+  const query = useQuery([isDeclared(collection) ? "epochs" : collection], () => client.collections(), [collection]);
   function add(row: Row<unknown>): RecordAdditions {
     const added = record?.(row);
     return {...added, buttons: <>{added?.buttons}<RecordButtons {...{collection, row}}/></>};

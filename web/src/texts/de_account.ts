@@ -9,7 +9,8 @@ const texts: AccountTexts = {
     ownComputer: "Dies ist mein eigener Computer: angemeldet bleiben",
     locked: "Die Seite ist gesperrt",
     workIsKept: "Ihre Eingaben sind noch da.",
-    signsOutAllTabs: "Das Abmelden beendet alle Tabs, samt dem, was Sie dort nicht gespeichert haben.",
+    signsOutAllTabs:
+      "Das Abmelden beendet alle Tabs, samt dem, was Sie dort nicht gespeichert haben.",
     otherWallet: "In diesem Tab ein anderes Wallet öffnen",
     idleSoon:
       "In einer Minute werden Sie abgemeldet, und Ungespeichertes geht verloren. " +

@@ -51,7 +51,8 @@ const texts: ColumnTexts = {
     checking: "Die Änderung wird geprüft…",
     overtaken:
       "Jemand hat das Register inzwischen geändert. Prüfen Sie, was Ihre Änderung jetzt bewirkt.",
-    changedMeanwhile: "Jemand hat diese Spalte inzwischen geändert. Schließen Sie diesen Dialog, und sehen Sie sie noch einmal an.",
+    changedMeanwhile:
+      "Jemand hat diese Spalte inzwischen geändert. Schließen Sie diesen Dialog, und sehen Sie sie noch einmal an.",
     otherWaits:
       "Eine Änderung des Registers wartet auf Zustimmung. Danach ist die nächste möglich.",
     isUsed:

@@ -51,7 +51,8 @@ const texts = {
     openTable: "Open the table",
     checking: "The change is being checked…",
     overtaken: "Somebody has changed the register meanwhile. Check what your change does now.",
-    changedMeanwhile: "Somebody has changed this column meanwhile. Close this dialog, and look at it again.",
+    changedMeanwhile:
+      "Somebody has changed this column meanwhile. Close this dialog, and look at it again.",
     otherWaits: "The register has a change that waits for approval. A further one can follow then.",
     isUsed:
       "This change does not suit a view, a check, a formula or an action that uses the column. " +

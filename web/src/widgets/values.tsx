@@ -13,7 +13,7 @@ export const Badge = ({state, children}: {state: BadgeState; children?: Children
   <span class="state" data-state={state}><i aria-hidden="true"/>{children ?? t.states[state]}</span>;
 
 /** What is final has no badge.  With a leader, the badge appears only when finality is late. */
-export const HeightBadge = ({height = 0}: {height?: number}) => height > finalHeight.value
+export const HeightBadge = ({height = 0}: {height?: number}) => height > finalHeight.peek() && height > finalHeight.value
   ? <span class={status.value.leader && "if-late"}><Badge state="saved"/></span> : null;
 
 /** `height` is that of the record's last change. */

@@ -44,11 +44,12 @@ bool can_sign(const AccessClaims& claims, const contract::RecordView& state,
 /// Returns whether the key could sign for the wallet in the tip and in all blocks above `checked`.
 /// The earlier blocks count, so that restoring a revoked wallet does not restore its tokens.
 bool has_stayed_active(const AccessClaims& claims, const chain::ValidBlock& tip,
-                       base::Height checked) {
+                       base::Height checked, WalletChanges& changes) {
     ledger::WalletCache wallets;
     if (!can_sign(claims, tip.state, wallets) || checked < tip.first_height()) return false;
     if (tip.height().value - checked.value > kUncheckedBlocksMax) return false;
-    for (auto height = checked.next(); height < tip.height(); height = height.next()) {
+    if (checked >= tip.height()) return true;
+    for (const auto height : changes.list_heights(claims.wallet, checked, tip)) {
         // Without the state of the block, its changes show whether it has ended the token.
         const auto state = tip.state_at(height);
         ledger::Overlay records{state ? &*state : &tip.state};
@@ -122,13 +123,14 @@ std::expected<AccessClaims, std::string> AccessTokens::verify(std::string_view t
     if (entry == entries_.end() || entry->second.claims != claims ||
         !verifier_.verify(parsed->jws, public_key()))
         return Reason{"The access token was revoked, or this node has not issued it."};
-    if (!has_stayed_active(claims, tip, entry->second.checked)) {
+    if (!has_stayed_active(claims, tip, entry->second.checked, wallet_changes_)) {
         entries_.erase(entry);
         save();
         return Reason{"The access token has ended, because its wallet was revoked or has a new "
                       "key, or because the node has caught up with many blocks."};
     }
     entry->second.checked = tip.height();
+    wallet_changes_.forget_up_to({tip.height().value - kUncheckedBlocksMax});
     return claims;
 }
 

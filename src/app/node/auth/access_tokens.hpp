@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "ledger/tokens/login_token.hpp"
+#include "node/auth/wallet_changes.hpp"
 
 namespace chain {
 struct ValidBlock;
@@ -24,7 +25,7 @@ namespace node {
 class AccessTokens {
   public:
     static constexpr std::size_t kPerWalletMax = 32;
-    static constexpr std::size_t kTotalMax = 4'096;
+    static constexpr std::size_t kTotalMax = 8'192;
     /// Single sign-on cannot use these, so managers and admins can always log in.
     static constexpr std::size_t kReservedForWallets = 512;
     using Filter = std::function<bool(const ledger::AccessClaims&)>;
@@ -62,6 +63,7 @@ class AccessTokens {
     std::string list_path_;
     std::unique_ptr<jose::Signer> signer_;  // null until it is needed
     jose::Verifier verifier_;
+    WalletChanges wallet_changes_;
     std::map<std::string, Entry> entries_;  // by `jti`
 };
 

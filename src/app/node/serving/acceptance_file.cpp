@@ -79,6 +79,7 @@ bool AcceptanceFile::write(const std::string& contract,
         return false;
     }
     decisions_ = std::move(decisions);
+    ++changes_;
     return true;
 }
 

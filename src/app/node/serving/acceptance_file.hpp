@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <atomic>
+#include <cstdint>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -20,6 +22,7 @@ class AcceptanceFile final : public private_data::Acceptances {
 
     [[nodiscard]] std::optional<private_data::Acceptance> find(
         const std::string& contract) const override;
+    [[nodiscard]] std::int64_t count_changes() const override { return changes_; }
     [[nodiscard]] bool save(const std::string& contract,
                             const private_data::Acceptance& acceptance) override;
     [[nodiscard]] bool replace(const std::string& contract,
@@ -36,6 +39,7 @@ class AcceptanceFile final : public private_data::Acceptances {
 
     const std::string path_;
     const logging::Logger& log_;
+    std::atomic<std::int64_t> changes_ = 0;
     mutable std::mutex mutex_;
     mutable base::Json decisions_;  // by contract; null until the file is read
 };

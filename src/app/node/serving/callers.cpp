@@ -27,6 +27,7 @@ Callers::Callers(const ApiOptions& options, const base::Latest<engine::View>& vi
       origins_{options.address, options.names, options.origins},
       metrics_tokens_{options.home},
       addresses_{options.rate},
+      page_files_{options.rate * api::kPageFilesPerUnit},
       strangers_{options.rate},
       pictures_{api::StrangerLimits::make_for_pictures(options.rate)},
       scrapes_{kScrapesPerSecond, kScrapesBurst} {}
@@ -73,7 +74,8 @@ std::optional<api::Response> Callers::charge(const api::Request& request, std::s
     const bool is_stranger = request.audience() == api::Audience::strangers;
     const std::scoped_lock lock{mutex_};
     if (is_stranger) return choose_stranger_limits(request).charge(request, steady_ms());
-    const auto seconds = addresses_.charge(request, cost, steady_ms());
+    auto& limits = request.route.policy().is_page_file ? page_files_ : addresses_;
+    const auto seconds = limits.charge(request, cost, steady_ms());
     return seconds ? std::optional{api::too_many_requests(*seconds)} : std::nullopt;
 }
 

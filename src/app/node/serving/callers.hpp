@@ -62,6 +62,7 @@ class Callers {
     std::atomic<int> local_port_ = 0;
     std::mutex mutex_;  // guards the members below
     api::Limits addresses_;
+    api::Limits page_files_;
     api::StrangerLimits strangers_;
     api::StrangerLimits pictures_;
     base::Buckets scrapes_;

@@ -87,7 +87,7 @@ struct Dispatcher::Impl {
     // The answer to a submission can arrive after the API has closed.
     std::shared_ptr<TransactionWaits> waits = std::make_shared<TransactionWaits>(
         view, std::bind_front(&attachments::FileApi::is_copying, files));
-    EventStreams events{view, [this] { return services.join_revision(); }};
+    EventStreams events{view, info, [this] { return services.join_revision(); }};
     TableJobs tables{view, std::bind_front(&Impl::dispatch_for_job, this), responses, log};
     PlainJobs plain{
         {.home = options.home,

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "api/status/status.hpp"
 #include "http/addresses.hpp"
 
 namespace node {
@@ -14,15 +15,25 @@ namespace node {
 namespace {
 
 constexpr std::chrono::milliseconds kPauseBetweenRounds{100};
+constexpr std::chrono::seconds kPauseBetweenStatuses{1};
 constexpr std::chrono::milliseconds kGroupBudget{20};  // in each round
 
 /// The swarm has already raised the limit of file descriptors if the system allows that.
-std::size_t slots_of_listener_group() {
+rlim_t count_spare_descriptors() {
     constexpr rlim_t kReserved = 2'048;  // for peers, other requests and files
     rlimit limit{};
     ::getrlimit(RLIMIT_NOFILE, &limit);
-    const auto spare = limit.rlim_cur - std::min(limit.rlim_cur, kReserved);
-    return std::clamp<rlim_t>(spare / 2, 16, 1'024);
+    return limit.rlim_cur - std::min(limit.rlim_cur, kReserved);
+}
+
+std::size_t count_slots_for_strangers() {
+    return std::clamp<rlim_t>(count_spare_descriptors() / 2, 16, 1'024);
+}
+
+std::size_t count_slots_for_signed_in() {
+    const auto spare = count_spare_descriptors();
+    return std::clamp<rlim_t>(spare - std::min<rlim_t>(spare, count_slots_for_strangers()), 16,
+                              4'096);
 }
 
 /// Returns the name under which the slots of this caller are counted.
@@ -43,11 +54,13 @@ api::Response too_many_listeners(bool is_signed_in) {
 }  // namespace
 
 EventStreams::EventStreams(const base::Latest<engine::View>& view,
+                           const base::Latest<api::NodeInfo>& info,
                            std::function<std::uint64_t()> attention)
     : view_{view},
+      info_{info},
       attention_{std::move(attention)},
-      signed_in_{slots_of_listener_group()},
-      strangers_{slots_of_listener_group()},
+      signed_in_{count_slots_for_signed_in()},
+      strangers_{count_slots_for_strangers()},
       thread_{[this](const std::stop_token& stop) { run(stop); }} {}
 
 http::Reply EventStreams::open(const api::Request& http, api::EventRequest request,
@@ -70,11 +83,16 @@ http::Reply EventStreams::open(const api::Request& http, api::EventRequest reque
 void EventStreams::run(const std::stop_token& stop) {
     pthread_setname_np(pthread_self(), "events");
     api::EventIndex index;
+    std::chrono::steady_clock::time_point next_status;
     while (!stop.stop_requested()) {
         signed_in_.begin_round();
         strangers_.begin_round();
         index.update(view_.get(), attention_());
         const auto now = std::chrono::steady_clock::now();
+        if (const auto info = info_.get(); info != nullptr && now >= next_status) {
+            index.set_status(base::write_json(api::summarise_status(index.view(), *info)));
+            next_status = now + kPauseBetweenStatuses;
+        }
         signed_in_.serve(index, now, kGroupBudget);
         strangers_.serve(index, now, kGroupBudget);
         std::this_thread::sleep_for(kPauseBetweenRounds);

@@ -5,6 +5,7 @@
 #include <stop_token>
 #include <thread>
 
+#include "api/status/node_info.hpp"
 #include "base/latest.hpp"
 #include "http/http_server.hpp"
 #include "node/serving/listener_group.hpp"
@@ -20,7 +21,8 @@ namespace node {
 class EventStreams {
   public:
     /// `attention` returns a number that changes with the requests to join.  Any thread calls it.
-    EventStreams(const base::Latest<engine::View>& view, std::function<std::uint64_t()> attention);
+    EventStreams(const base::Latest<engine::View>& view, const base::Latest<api::NodeInfo>& info,
+                 std::function<std::uint64_t()> attention);
 
     /// Returns the stream, or 503.  Any thread may call it.  This object must outlive the server.
     http::Reply open(const api::Request& http, api::EventRequest request,
@@ -30,6 +32,7 @@ class EventStreams {
     void run(const std::stop_token& stop);
 
     const base::Latest<engine::View>& view_;
+    const base::Latest<api::NodeInfo>& info_;
     std::function<std::uint64_t()> attention_;
     ListenerGroup signed_in_;
     ListenerGroup strangers_;

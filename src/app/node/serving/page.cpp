@@ -44,6 +44,9 @@ std::map<std::string, File> read_page_files() {
     return files;
 }
 
+/// The name of a part of the application, such as chunk-T5H2MBUO.js, changes with its content.
+bool has_hash(std::string_view name) { return name.ends_with(".js") && name.contains('-'); }
+
 /// Whether If-None-Match is `*` or a list that contains the tag, which may be marked as weak (RFC
 /// 9110, section 13.1.2).  A proxy that compresses can add a suffix before its last quote.
 bool matches(std::string_view if_none_match, std::string_view etag) {
@@ -60,13 +63,14 @@ api::Response page(const std::string& name, std::string_view if_none_match) {
                                 ? "There is no such document. /docs lists all documents."
                                 : "The web application has no such file.");
     const File& file = kFiles.at(name);
-    api::Response response{matches(if_none_match, file.etag) ? 304 : 200,
-                           file.type + "; charset=utf-8",
-                           std::string{file.bytes},
-                           {{"ETag", file.etag},
-                            {"Cache-Control", "no-cache"},
-                            {"Content-Security-Policy", std::string{kPolicy}},
-                            {"Referrer-Policy", "no-referrer"}}};
+    api::Response response{
+        matches(if_none_match, file.etag) ? 304 : 200,
+        file.type + "; charset=utf-8",
+        std::string{file.bytes},
+        {{"ETag", file.etag},
+         {"Cache-Control", has_hash(name) ? "max-age=31536000, immutable" : "no-cache"},
+         {"Content-Security-Policy", std::string{kPolicy}},
+         {"Referrer-Policy", "no-referrer"}}};
     if (file.is_compressed) response.headers.emplace_back("Content-Encoding", "gzip");
     return response;
 }

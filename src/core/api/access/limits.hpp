@@ -12,6 +12,8 @@ namespace api {
 
 inline constexpr std::int64_t kRatePerSecond = 200;  // units for each client address
 inline constexpr std::int64_t kRateBurstSeconds = 5;
+/// A first visit loads about 70 files, and a browser does not ask again for one that was refused.
+inline constexpr std::int64_t kPageFilesPerUnit = 10;
 inline constexpr std::int64_t kReadCost = 1;
 inline constexpr std::int64_t kCommandCost = 4;  // verifies a signature and runs a contract
 inline constexpr std::size_t kBatchBytesPerUnit = 65'536;

@@ -16,16 +16,28 @@ using base::Json;
 namespace {
 
 /// The record is canonical JSON, which has no line breaks.  So it is copied without being parsed.
-std::string record_event(const BlockEvents::Event& event, base::Height height) {
+std::string record_event(const BlockEvents::Event& event, base::Height height,
+                         const Json::Array& referred) {
     const auto& [key, value] = *event.change;
     auto data = R"({"collection":)" + base::quote_json(key.collection) + R"(,"height":)" +
                 std::to_string(height.value) + R"(,"key":)" + base::quote_json(key.key);
+    if (!referred.empty()) data += R"(,"refers":)" + base::write_json(referred);
     if (event.receipt != nullptr) data += R"(,"transaction":")" + event.receipt->id.hex() + '"';
     if (value) data += R"(,"value":)" + *value;
     return data + '}';
 }
 
+std::string write_event_id(const base::BlockId& block, std::size_t events_left, base::Height final,
+                           std::size_t final_entries) {
+    return block.hex() + '.' + std::to_string(events_left) + '.' + std::to_string(final.value) +
+           '.' + std::to_string(final_entries);
+}
+
 }  // namespace
+
+std::string name_event_position(const engine::View& view) {
+    return write_event_id(view.tip->id(), 0, view.final->height(), 0);
+}
 
 std::int64_t replay_blocks_max(const ledger::Rules& rules) {
     constexpr std::int64_t kCeiling = 200'000;
@@ -45,8 +57,7 @@ EventCursor::EventCursor(EventRequest request, const engine::View& view, std::ui
 }
 
 std::string EventCursor::id() const {
-    return block_->id.hex() + '.' + std::to_string(events_left_) + '.' +
-           std::to_string(final_.value) + '.' + std::to_string(final_entries_);
+    return write_event_id(block_->id, events_left_, final_, final_entries_);
 }
 
 /// Leaves `block_` empty if the id cannot be used.
@@ -123,14 +134,16 @@ std::optional<std::string> EventCursor::read_after(base::Height fork, EventIndex
     if (final_ < view.final->height()) return read_final(index);
     if (request_.attention && std::exchange(attention_, index.attention()) != index.attention())
         return message("attention", "{}");
+    if (request_.status && status_ != index.status())
+        return message("status", status_ = index.status());
     return read_unmined(index);
 }
 
 std::string EventCursor::read_block(EventIndex& index) {
     if (events_left_ == 0) {
         move_to(index.view(), block_->height.next());
-        const bool wants_content =
-            !request_.records.empty() || !request_.collections.empty() || !request_.wallets.empty();
+        const bool wants_content = !request_.records.empty() || !request_.referred.empty() ||
+                                   !request_.collections.empty() || !request_.wallets.empty();
         events_left_ = wants_content ? SIZE_MAX : 1;
     }
     const auto& events = index.events_of(block_->height);
@@ -182,15 +195,33 @@ std::optional<std::string> EventCursor::read_unmined(EventIndex& index) {
 std::string EventCursor::write(const BlockEvents::Event& event, const BlockEvents& all) const {
     using enum BlockEvents::Kind;
     switch (event.kind) {
-        case block: return request_.blocks ? message("block", all.summary()) : "";
+        case block: return write_block(all);
         case transaction: return write(*event.receipt, block_->height, false);
-        case record:
-            const auto& key = event.change->first;
-            if (!request_.collections.contains(key.collection) && !request_.records.contains(key))
-                return {};
-            return message("record", record_event(event, block_->height));
+        case record: return write_record(event, all);
     }
     std::unreachable();
+}
+
+std::string EventCursor::write_block(const BlockEvents& all) const {
+    if (request_.changed.empty()) return request_.blocks ? message("block", all.summary()) : "";
+    auto changed = all.subjects(*branch_).find_changed(request_.changed);
+    if (changed.empty() && !request_.blocks) return {};
+    auto data = *base::parse_json(all.summary());
+    data.set("changed", std::move(changed));
+    return message("block", base::write_json(data));
+}
+
+std::string EventCursor::write_record(const BlockEvents::Event& event,
+                                      const BlockEvents& all) const {
+    const auto& key = event.change->first;
+    const auto referred =
+        request_.referred.empty()
+            ? Json::Array{}
+            : all.subjects(*branch_).find_referred(*event.change, request_.referred);
+    if (referred.empty() && !request_.collections.contains(key.collection) &&
+        !request_.records.contains(key))
+        return {};
+    return message("record", record_event(event, block_->height, referred));
 }
 
 std::string EventCursor::write(const ledger::Receipt& receipt, base::Height height,

@@ -26,6 +26,9 @@ std::int64_t replay_blocks_max(const ledger::Rules& rules);
 /// `EventCursor::read` begins no further event after this number of bytes.
 inline constexpr std::size_t kEventBatchBytes = 16 << 10;
 
+/// Returns the id after which a stream begins that is opened now.
+std::string name_event_position(const engine::View& view);
+
 /// The position of one listener.  It returns text in the format `text/event-stream`.
 class EventCursor {
   public:
@@ -50,6 +53,9 @@ class EventCursor {
     std::string read_final(EventIndex& index);
     std::optional<std::string> read_unmined(EventIndex& index);
     [[nodiscard]] std::string write(const BlockEvents::Event& event, const BlockEvents& all) const;
+    [[nodiscard]] std::string write_block(const BlockEvents& all) const;
+    [[nodiscard]] std::string write_record(const BlockEvents::Event& event,
+                                           const BlockEvents& all) const;
     [[nodiscard]] std::string write(const ledger::Receipt& receipt, base::Height height,
                                     bool is_final) const;
     [[nodiscard]] std::string message(std::string_view name, std::string_view data) const;
@@ -69,6 +75,7 @@ class EventCursor {
 
     std::uint64_t unmined_ = 0;  // the last number of EventIndex::unmined that was handled
     std::optional<std::uint64_t> attention_;  // not known for a client that resumes
+    std::string status_;                      // the data of the last event `status`
 };
 
 }  // namespace api

@@ -31,7 +31,8 @@ Json transaction_event(const base::EntryId& id, const base::WalletId& wallet, co
                          {"wallet", base::text(wallet)}});
 }
 
-BlockEvents::BlockEvents(const chain::ExecutedBlock& block) : id_{block.id()}, body_{block.body} {
+BlockEvents::BlockEvents(const chain::ExecutedBlock& block)
+    : id_{block.id()}, height_{block.height()}, body_{block.body} {
     for (const auto& receipt : block.receipts) {
         if (!ledger::is_transaction(receipt)) continue;
         for (const auto& change : receipt.changes)
@@ -69,6 +70,16 @@ void BlockEvents::summarise(const chain::ExecutedBlock& block) {
                       {"iat", block.header().iat.seconds},
                       {"id", block.id().hex()},
                       {"transactions", transactions}}));
+}
+
+const BlockSubjects& BlockEvents::subjects(const chain::ValidBlock& tip) const {
+    if (subjects_) return *subjects_;
+    std::vector<const BlockSubjects::Change*> changes;
+    for (const auto& event : events_)
+        if (event.kind == Kind::record) changes.push_back(event.change);
+    const bool needs_state = !changes.empty() && height_ > tip.first_height();
+    return subjects_.emplace(
+        changes, needs_state ? tip.state_at({height_.value - 1}) : std::nullopt, tip.state);
 }
 
 void EventIndex::update(std::shared_ptr<const engine::View> view, std::uint64_t attention) {

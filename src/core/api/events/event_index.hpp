@@ -4,10 +4,12 @@
 #include <list>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "api/events/block_subjects.hpp"
 #include "engine/view.hpp"
 
 namespace api {
@@ -33,16 +35,20 @@ class BlockEvents {
     [[nodiscard]] const std::string& summary() const { return summary_; }
     [[nodiscard]] const base::BlockId& id() const { return id_; }
     [[nodiscard]] const std::vector<ledger::Receipt>& receipts() const { return body_->receipts; }
+    /// Requires: the block is in the chain of `tip`.  The first call works them out.
+    [[nodiscard]] const BlockSubjects& subjects(const chain::ValidBlock& tip) const;
 
   private:
     void add_protocol_changes(const chain::ExecutedBlock& block);
     void summarise(const chain::ExecutedBlock& block);
 
     base::BlockId id_;
+    base::Height height_;
     std::shared_ptr<const chain::BlockBody> body_;
     ledger::RecordDiff protocol_changes_;  // that no transaction has made
     std::vector<Event> events_;
     std::string summary_;
+    mutable std::optional<BlockSubjects> subjects_;
 };
 
 /// The newest view, and what all listeners would otherwise derive from it separately.  It is not
@@ -57,9 +63,12 @@ class EventIndex {
 
     /// `attention` is a number that changes when the requests to join change.
     void update(std::shared_ptr<const engine::View> view, std::uint64_t attention);
+    /// Takes the data of the event `status`.
+    void set_status(std::string data) { status_ = std::move(data); }
 
     [[nodiscard]] const engine::View& view() const { return *view_; }
     [[nodiscard]] std::uint64_t attention() const { return attention_; }
+    [[nodiscard]] const std::string& status() const { return status_; }
     /// Requires: the best chain has this height.  The reference is valid until the next call.
     const BlockEvents& events_of(base::Height height);
     /// A transaction gets a new, higher number whenever it becomes pending or lost.  So a listener
@@ -71,6 +80,7 @@ class EventIndex {
 
     std::shared_ptr<const engine::View> view_;
     std::uint64_t attention_ = 0;
+    std::string status_;
     std::list<BlockEvents> blocks_;  // the one that was used last comes first
     std::map<std::uint64_t, UnminedEvent> unmined_;
     std::map<base::EntryId, std::uint64_t> pending_numbers_;

@@ -22,11 +22,20 @@ std::optional<std::string> add_event_parameter(EventRequest& request, const std:
     if (name == "blocks") return set_flag(request.blocks);
     if (name == "finality") return set_flag(request.finality);
     if (name == "attention") return set_flag(request.attention);
-    if (name == "record") {
+    if (name == "status") return set_flag(request.status);
+    if (name == "record" || name == "refers") {
         const auto slash = value.find('/');
         if (slash == std::string::npos || !contract::is_name(value.substr(0, slash)))
-            return "`record` must be COLLECTION/KEY, for example record=students/S001.";
-        request.records.insert({value.substr(0, slash), value.substr(slash + 1)});
+            return '`' + name + "` must be COLLECTION/KEY, for example " + name + "=students/S001.";
+        if (name == "record")
+            request.records.insert({value.substr(0, slash), value.substr(slash + 1)});
+        else
+            request.referred.insert(value);
+    } else if (name == "changed") {
+        if (!contract::is_name(value.substr(0, value.find('.'))) || value.ends_with('.'))
+            return "`changed` must be COLLECTION or COLLECTION.COLUMN, for example "
+                   "changed=courses.name.";
+        request.changed.insert(value);
     } else if (name == "collection") {
         if (!contract::is_name(value))
             return "`collection` must be a name, for example collection=students.";
@@ -39,7 +48,8 @@ std::optional<std::string> add_event_parameter(EventRequest& request, const std:
         request.last_event_id = value;  // the last one counts: the server appends the header
     } else {
         return "There is no parameter `" + name +
-               "`. Use blocks, finality, attention, record, collection, wallet or last_event_id.";
+               "`. Use blocks, finality, attention, status, changed, record, refers, collection, "
+               "wallet or last_event_id.";
     }
     return std::nullopt;
 }
@@ -69,10 +79,14 @@ std::expected<EventRequest, std::string> parse_event_request(std::string_view qu
             return add_event_parameter(request, name, value);
         });
     if (mistake) return std::unexpected{*mistake};
-    if (request.records.size() + request.collections.size() + request.wallets.size() >
+    if (request.records.size() + request.referred.size() + request.collections.size() +
+            request.wallets.size() >
         kEventSubjectsMax)
         return std::unexpected{"The request names more than " + std::to_string(kEventSubjectsMax) +
                                " records, collections and wallets. Ask for whole collections."};
+    if (request.changed.size() > kChangedSubjectsMax)
+        return std::unexpected{"The request has `changed` more than " +
+                               std::to_string(kChangedSubjectsMax) + " times. Use blocks=true."};
     if (!has_selection) request.blocks = request.finality = true;
     return request;
 }

@@ -202,10 +202,12 @@ Json chain_document(const engine::View& view) {
                          {"conflict", view.has_conflict}});
 }
 
-Json collection_document(const ledger::State& state, std::string_view name) {
+Json collection_document(const ledger::State& state, std::string_view name,
+                         std::string_view omitted) {
     auto records = Json::object();
     for (const auto& record : state.collection(name)) {
         auto value = base::parse_json(record.text);
+        if (value && value->find(omitted) != nullptr) value->erase(omitted);
         records.set(record.key.key, value ? std::move(*value) : Json{});
     }
     return records;

@@ -29,7 +29,9 @@ base::Json chain_document(const engine::View& view);
 std::set<std::string> known_collections(const ledger::State& state);
 bool is_known_collection(const ledger::State& state, const std::string& name);
 /// The records of a collection of the protocol, by key.
-base::Json collection_document(const ledger::State& state, std::string_view name);
+/// Each record lacks the member `omitted`.
+base::Json collection_document(const ledger::State& state, std::string_view name,
+                               std::string_view omitted);
 inline constexpr std::size_t kJwksKeysMax = 4'096;  // a client must read the whole set at once
 /// The JWK Set (RFC 7517) of the registered wallets, in the order of their ids.
 base::Json jwks_document(const ledger::State& state);

@@ -27,8 +27,13 @@ std::span<const Endpoint> check_endpoints() {
                  kForAnybody},
         Endpoint{"GET", "/v1/check-page", ask_service<CheckRequest::describe>, Access::signed_in,
                  "Says whether this node serves the check page, and what issuers must do."},
-        Endpoint{"POST", "/v1/check-page", ask_service<CheckRequest::change>, Access::reader,
-                 "Switches the check page on or off.", "application/json"},
+        Endpoint{"POST",
+                 "/v1/check-page",
+                 ask_service<CheckRequest::change>,
+                 Access::reader,
+                 "Switches the check page on or off.",
+                 "application/json",
+                 {.logging = Logging::private_read}},
     };
     return kRows;
 }

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "api/events/event_cursor.hpp"
 #include "api/records/documents.hpp"
 #include "api/records/lost.hpp"
 #include "api/records/private_values.hpp"
@@ -23,12 +24,14 @@
 #include "api/status/storage_status.hpp"
 #include "api/status/webhook_status.hpp"
 #include "api/vouchers/voucher_info.hpp"
+#include "base/loose_json.hpp"
 #include "chain/finality.hpp"
 #include "chain/genesis.hpp"
 #include "engine/transactions/unfinal_memory.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/members.hpp"
 #include "ledger/witnesses.hpp"
+#include "private_data/acceptances.hpp"
 
 namespace api {
 
@@ -153,6 +156,24 @@ Json finality_document(const engine::View& view) {
     return document;
 }
 
+Json summarise_status(const engine::View& view, const NodeInfo& info) {
+    const auto values = view.private_values ? private_status(view) : Json::object();
+    const auto state = Json::Array{describe_write_obstacle(view, info).value_or(Json{}),
+                                   is_cut_off(view, info),
+                                   is_finality_stalled(view),
+                                   view.leader.has_value(),
+                                   view.ready_peers > 0,
+                                   view.tip->rules.version,
+                                   view.acceptances ? view.acceptances->count_changes() : 0,
+                                   base::loose::member_or_null(values, "is_current"),
+                                   base::loose::member_or_null(values, "reads")};
+    auto summary =
+        Json::object({{"state", base::hex(base::sha256(base::write_json(state))).substr(0, 16)}});
+    for (const char* count : {"cleared", "missing", "values"})
+        summary.set(count, base::loose::number_or(values, count, 0));
+    return summary;
+}
+
 Json status_document(const engine::View& view, const NodeInfo& info) {
     const auto sentences = advice(view, info);
     Json::Array peers;
@@ -186,6 +207,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
          {"difficulty_min", view.tip->params().difficulty_min},
          {"disk_free", info.disk_free},
          {"downloads", std::move(downloads)},
+         {"event_position", name_event_position(view)},
          {"fetching", view.is_downloading},
          {"finality", finality_document(view)},
          {"files", std::move(files)},
@@ -207,6 +229,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
          {"ledger_root", base::hex(view.tip->state.ledger_root())},
          {"state_root", base::hex(view.tip->state.state_root())},
          {"storage", storage_document(info.storage)},
+         {"summary", summarise_status(view, info)},
          {"swarm_port", info.swarm_port},
          {"torrents", std::move(torrents)},
          {"version", info.version},

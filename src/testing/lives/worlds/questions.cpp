@@ -356,7 +356,13 @@ Questions ask_changes(const Subject& subject, const Endpoint& endpoint) {
 }
 
 Questions ask_events(const Subject& subject, const Endpoint& endpoint) {
-    return ask_with(subject, endpoint, {"collection=items"});
+    const auto network = subject.world.product.admin().node.get("/v1/network");
+    auto query = fmt::format("status=true&last_event_id={}.0.0.0&changed=items&refers=wallets/{}",
+                             *network.find("id")->string(), subject.wallet);
+    for (const auto& record : subject.path_values.at("{collection}/{key}"))
+        query += "&refers=" + record;
+    for (const auto& probe : subject.probes) query += "&changed=items." + probe.column;
+    return ask_with(subject, endpoint, {query});
 }
 
 Questions ask_proofs(const Subject& subject, const Endpoint& endpoint) {
