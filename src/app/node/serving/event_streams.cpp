@@ -85,14 +85,15 @@ void EventStreams::run(const std::stop_token& stop) {
     api::EventIndex index;
     std::chrono::steady_clock::time_point next_status;
     while (!stop.stop_requested()) {
-        signed_in_.begin_round();
-        strangers_.begin_round();
+        const bool has_new = signed_in_.begin_round() + strangers_.begin_round() > 0;
         index.update(view_.get(), attention_());
         const auto now = std::chrono::steady_clock::now();
-        if (const auto info = info_.get(); info != nullptr && now >= next_status) {
-            index.set_status(base::write_json(api::summarise_status(index.view(), *info)));
-            next_status = now + kPauseBetweenStatuses;
-        }
+        const bool is_due = now >= next_status;
+        if (is_due) next_status = now + kPauseBetweenStatuses;
+        if (const auto info = info_.get(); info != nullptr && (is_due || has_new))
+            index.set_status(base::write_json(api::summarise_status(index.view(), *info)), is_due);
+        else
+            index.set_status(index.status(), false);
         signed_in_.serve(index, now, kGroupBudget);
         strangers_.serve(index, now, kGroupBudget);
         std::this_thread::sleep_for(kPauseBetweenRounds);

@@ -104,10 +104,10 @@ void ListenerGroup::remove(const std::shared_ptr<Listener>& listener) {
     if (own.empty()) by_client_.erase(listener->client());
 }
 
-void ListenerGroup::begin_round() {
+std::size_t ListenerGroup::begin_round() {
     const std::scoped_lock lock{mutex_};
     turns_.insert(turns_.end(), added_.begin(), added_.end());
-    added_.clear();
+    return std::exchange(added_, {}).size();
 }
 
 void ListenerGroup::serve(api::EventIndex& index, Time now, std::chrono::milliseconds budget) {

@@ -39,8 +39,8 @@ class ListenerGroup {
              std::unique_ptr<http::DetachedConnection> connection, MayListen may_listen = nullptr);
 
     /// Lets `serve` see the listeners that were added.  Update the index afterwards, so that none
-    /// of them has seen a newer view.
-    void begin_round();
+    /// of them has seen a newer view.  Returns their number.
+    std::size_t begin_round();
     /// The listeners take turns until none can continue, or `budget` has passed.  The next call
     /// begins with the listener whose turn it is.
     void serve(api::EventIndex& index, Time now, std::chrono::milliseconds budget);

@@ -134,7 +134,7 @@ std::optional<std::string> EventCursor::read_after(base::Height fork, EventIndex
     if (final_ < view.final->height()) return read_final(index);
     if (request_.attention && std::exchange(attention_, index.attention()) != index.attention())
         return message("attention", "{}");
-    if (request_.status && status_ != index.status())
+    if (request_.status && (status_.empty() || index.is_status_due()) && status_ != index.status())
         return message("status", status_ = index.status());
     return read_unmined(index);
 }

@@ -63,12 +63,16 @@ class EventIndex {
 
     /// `attention` is a number that changes when the requests to join change.
     void update(std::shared_ptr<const engine::View> view, std::uint64_t attention);
-    /// Takes the data of the event `status`.
-    void set_status(std::string data) { status_ = std::move(data); }
+    /// Takes the data of the event `status`.  Unless it `is_due`, only new listeners get it.
+    void set_status(std::string data, bool is_due) {
+        status_ = std::move(data);
+        is_status_due_ = is_due;
+    }
 
     [[nodiscard]] const engine::View& view() const { return *view_; }
     [[nodiscard]] std::uint64_t attention() const { return attention_; }
     [[nodiscard]] const std::string& status() const { return status_; }
+    [[nodiscard]] bool is_status_due() const { return is_status_due_; }
     /// Requires: the best chain has this height.  The reference is valid until the next call.
     const BlockEvents& events_of(base::Height height);
     /// A transaction gets a new, higher number whenever it becomes pending or lost.  So a listener
@@ -81,6 +85,7 @@ class EventIndex {
     std::shared_ptr<const engine::View> view_;
     std::uint64_t attention_ = 0;
     std::string status_;
+    bool is_status_due_ = false;
     std::list<BlockEvents> blocks_;  // the one that was used last comes first
     std::map<std::uint64_t, UnminedEvent> unmined_;
     std::map<base::EntryId, std::uint64_t> pending_numbers_;
