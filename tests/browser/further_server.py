@@ -18,7 +18,9 @@ first_page.see("Ben Holm", ".me")
 wait_for("the staff", lambda: lost.wait_until_ready().status().get("organisation"))
 lost.kill()
 
-ben = Page(browser, forest, "#organisations/sawmill")
+ada.reload()  # The session that the setup has begun goes on.
+ada.see("Ada Berg", ".me")
+ben = Page(Browser(), forest, "#organisations/sawmill")
 ben.click("Sign in")
 ben.open_wallet(first_page.wallet_file)
 ben.go("#organisations/sawmill")

@@ -176,7 +176,7 @@ other.run(f"Object.assign(localStorage, {json.dumps(REMEMBERED)})")  # as releas
 other.reload()
 other.go("#sign-in")
 other.fill("Passphrase", PASSPHRASE)
-other.key("Enter", 13)
+other.click("Sign in")
 other.see("Gets Reads “Students”")
 other.see("Only your approval is missing.")
 other.check_accessibility("change")

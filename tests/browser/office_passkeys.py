@@ -106,7 +106,7 @@ ANNA.submit(node, {"action": "restore_wallet", "wallet": IVO.id})
 
 numeric = Page(browser, node, "#sign-in")
 numeric.see("this page has an IP address")
-numeric.see("Remember the locked file")
+numeric.see("This is my own computer")
 numeric.see_no("Use a passkey")
 
 # The user clicks through the warning about the certificate.

@@ -71,7 +71,7 @@ TEST_F(EventFilters, refers_finds_a_record_before_and_after_its_change) {
     EXPECT_EQ(match("refers", both), Texts{"readers/R1"});
     write("update_loan", R"("record":{"id":"L1","reader":"R2"},"revision":1)");
     EXPECT_EQ(match("refers", both), both);
-    write("delete_loan", R"("id":"L1","revision":2)");
+    write("delete_loan", R"("id":"L1")");
     EXPECT_EQ(match("refers", both), Texts{"readers/R2"});
 }
 

@@ -4,7 +4,7 @@ import type {Client} from "jotchain/client";
 import {SignedOutError} from "jotchain/errors";
 import type {Login} from "jotchain/types";
 import {Wallet} from "jotchain/wallet";
-import {waitUntil} from "../state/changes";
+import {waitUntil} from "../state/wait_until";
 
 /** The node may count the seconds of a token from a little earlier. */
 const TOKEN_MARGIN_MS = 30_000;

@@ -211,6 +211,7 @@ async function followOtherTab(): Promise<void> {
 /** Call this before the first request, if a session is stored. */
 export async function resumeOwnSession(): Promise<void> {
   const stored = readStored();
+  if (signer) return; // The page of the setup has signed in.  A second sign-in would end the session.
   if (!stored || isApart() || !canOpenAgain(stored.wallet)) return;
   if (lockIfIdle()) return void (notice.value = stored.copy ? "idle" : undefined);
   const wallet = await openCopy(stored);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import {describeDuties, describeReading} from "../members/roles";
-import {waitUntil} from "../state/changes";
+import {waitUntil} from "../state/wait_until";
 import {notify, offlineSince} from "../state/events";
 import {isOutside, labelLanguage, me} from "../state/network";
 import {client} from "../state/session";

@@ -11,7 +11,8 @@ import {SignOnPendingError, SignOnSigner, beginSignOn, finishSignOn} from "jotch
 import {sleep} from "jotchain/time";
 import type {Login, SignOnAttempt, SignOnReturn} from "jotchain/types";
 import {type VNode, render} from "preact";
-import {hasUnsentChanges, waitUntil} from "../state/changes";
+import {hasUnsentChanges} from "../state/change_list";
+import {waitUntil} from "../state/wait_until";
 import {client, reopeners, walletId} from "../state/session";
 import {chooseLanguage, t} from "../texts";
 import "../texts/en_sign_on";

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // One certificate that was issued, or several for printing.
 import type {VNode} from "preact";
-import {findChange, save} from "../state/changes";
+import {findChange} from "../state/change_list";
+import {save} from "../state/changes";
 import {mayCall, nameOf} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkToRecord} from "../state/router";

@@ -13,7 +13,7 @@ import {Source} from "../import/source";
 import {findColumn} from "../registers/columns";
 import {plainSchema} from "../registers/plain_schema";
 import {propertiesOf, propertyOf} from "../registers/properties";
-import {waitUntil} from "../state/changes";
+import {waitUntil} from "../state/wait_until";
 import {describeCollection, memberOf} from "../state/descriptions";
 import {t} from "../texts";
 import {writeCell} from "../ui/download";

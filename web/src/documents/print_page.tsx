@@ -5,7 +5,7 @@ import type {VNode} from "preact";
 import {useMemo, useState} from "preact/hooks";
 import {SelectField, Tick} from "../designer/controls";
 import {showKey} from "../registers/titles";
-import {changes} from "../state/changes";
+import {changes} from "../state/change_list";
 import {lastWordings} from "../state/documents";
 import {linkTo, linkToList, linkToRecord} from "../state/router";
 import {t} from "../texts";

@@ -18,7 +18,7 @@ import {describeRoles, labelRole} from "../members/roles";
 import {SecondAdminNote} from "../members/second_admin";
 import {DecisionSheet, saveForWallet} from "../members/sheets";
 import {labelIn, scopeOfCollection} from "../registers/scope";
-import {findChange} from "../state/changes";
+import {findChange} from "../state/change_list";
 import {isDeclared} from "../state/descriptions";
 import {describeError} from "../state/errors";
 import {type NextStep, hasRole, isManager, network, status} from "../state/network";

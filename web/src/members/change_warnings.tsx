@@ -2,7 +2,8 @@
 // The node computes the warnings about a change (src/core/api/change_warnings.hpp).
 import type {ChangeWarning, OpenChange} from "jotchain/types";
 import type {ComponentChildren as Children, JSX} from "preact";
-import {findChange, save} from "../state/changes";
+import {findChange} from "../state/change_list";
+import {save} from "../state/changes";
 import {memberOf} from "../state/descriptions";
 import {describeError} from "../state/errors";
 import {linkTo} from "../state/router";

@@ -5,7 +5,7 @@ import {Wallet} from "jotchain";
 import type {OrganisationPlan} from "jotchain/api";
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
-import {findChange} from "../state/changes";
+import {findChange} from "../state/change_list";
 import {describeError} from "../state/errors";
 import {attention, hasRole, isManager, me, network, status} from "../state/network";
 import {useQuery} from "../state/query";

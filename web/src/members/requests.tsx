@@ -5,7 +5,7 @@ import type {JoinRequest} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {useState} from "preact/hooks";
 import type {OwnRecord} from "../registers/own_records";
-import {findChange} from "../state/changes";
+import {findChange} from "../state/change_list";
 import {attention, isForMe, members, network} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkTo} from "../state/router";

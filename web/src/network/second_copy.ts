@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import {useEffect, useState} from "preact/hooks";
-import {hasLoneChanges} from "../state/changes";
+import {hasLoneChanges} from "../state/change_list";
 import {looksAfterNode, status} from "../state/network";
 
 /** Each new value lacks a copy for a moment, which is no reason to alarm colleagues. */

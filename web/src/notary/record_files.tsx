@@ -5,7 +5,8 @@ import {type Batch, makeBatch, proveBatch, recordBatch} from "jotchain/notarise"
 import type {TokenSigner} from "jotchain/types";
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
-import {save, waitUntil} from "../state/changes";
+import {save} from "../state/changes";
+import {waitUntil} from "../state/wait_until";
 import {describeError} from "../state/errors";
 import {network} from "../state/network";
 import {client, walletId} from "../state/session";

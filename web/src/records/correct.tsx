@@ -13,7 +13,9 @@ import {type Member, findMember, listMembers, toCurrentForm} from "../registers/
 import {propertiesOf, propertyOf} from "../registers/properties";
 import {findWrapper, titleOf} from "../registers/schema";
 import {scopeOfCollection} from "../registers/scope";
-import {type Change, findChange, save, unlessOffline, waitUntil} from "../state/changes";
+import {findChange} from "../state/change_list";
+import {type Change, save, unlessOffline} from "../state/changes";
+import {waitUntil} from "../state/wait_until";
 import {describeCollection, entriesOf, memberOf} from "../state/descriptions";
 import {offlineSince} from "../state/events";
 import {findFunction} from "../state/network";

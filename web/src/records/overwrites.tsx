@@ -4,7 +4,8 @@
 import {isTemporary} from "jotchain/errors";
 import {sleep} from "jotchain/time";
 import type {RecordName} from "jotchain/types";
-import {type Change, waitUntil} from "../state/changes";
+import type {Change} from "../state/changes";
+import {waitUntil} from "../state/wait_until";
 import {linkToRecord} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_forms";

@@ -14,7 +14,7 @@ import {commentOfCollection} from "../registers/scope";
 import {type Titles, makeTitle, readTitles} from "../registers/titles";
 import {listRecordTopics, listTitleTopics} from "../registers/topics";
 import {applyStates} from "../state/cells";
-import {findChange} from "../state/changes";
+import {findChange} from "../state/change_list";
 import {describeCollection, findRegisterAction, hasPrivate} from "../state/descriptions";
 import {hasDocuments} from "../state/documents";
 import {mayReadAny, maySeeReads, me, nameOrganisation} from "../state/network";

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the user has written in this tab, as the steps that Ctrl+Z undoes in a list.
-import {type Change, findChange} from "../state/changes";
+import {findChange} from "../state/change_list";
+import type {Change} from "../state/changes";
 import {walletId} from "../state/session";
 import {Steps, type Write} from "./undo_stacks";
 

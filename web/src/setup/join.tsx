@@ -7,7 +7,7 @@ import {useEffect, useState} from "preact/hooks";
 import {Card, CardForm, Input} from "../account/card";
 import {watchIdleTime} from "../account/idle";
 import {addOwnNode, findNodeRequest} from "../members/nodes";
-import {waitUntil} from "../state/changes";
+import {waitUntil} from "../state/wait_until";
 import {isLoaded} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";

@@ -2,7 +2,8 @@
 // How the user's own changes stand: the message at the bottom, and warnings.
 import {useEffect, useRef, useState} from "preact/hooks";
 import {Safety} from "../home/page";
-import {type Change, changes, hasUnsentChanges} from "../state/changes";
+import {changes, hasUnsentChanges} from "../state/change_list";
+import type {Change} from "../state/changes";
 import {offlineSince} from "../state/events";
 import {me, status} from "../state/network";
 import {describeWriteObstacle} from "../state/obstacle";

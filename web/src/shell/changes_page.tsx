@@ -2,7 +2,7 @@
 // The page with the user's own changes.
 import type {Attention, RecordName} from "jotchain/types";
 import {showKey} from "../registers/titles";
-import {changes} from "../state/changes";
+import {changes} from "../state/change_list";
 import {isHiddenCollection} from "../state/descriptions";
 import {describeMessage} from "../state/errors";
 import {attention, finalHeight} from "../state/network";

@@ -2,7 +2,8 @@
 import {effect, signal} from "@preact/signals";
 import {SearchButton} from "../home/search";
 import {handlesCertificates, isOwnView, listOwnTables} from "../registers/own_tables";
-import {type ChangeState, changes, hasLoneChanges} from "../state/changes";
+import {changes, hasLoneChanges} from "../state/change_list";
+import type {ChangeState} from "../state/changes";
 import {hasNotary, listCertificates, listCollections, listViews} from "../state/collections";
 import {describeAction, hasDeclaredRights} from "../state/descriptions";
 import {isOfEditor} from "../state/editors";

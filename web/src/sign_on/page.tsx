@@ -6,7 +6,7 @@ import {NameWarning, TerminalNote, mayManage, nameMember} from "../members/commo
 import {useRecordChoice} from "../members/record_choice";
 import {listRoles} from "../members/roles";
 import {saveForWallet} from "../members/sheets";
-import {findChange} from "../state/changes";
+import {findChange} from "../state/change_list";
 import {notify} from "../state/events";
 import {isManager, members, status, welcome} from "../state/network";
 import {useQuery} from "../state/query";

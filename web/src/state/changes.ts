@@ -3,7 +3,7 @@
 //
 // Changes are sent in order.  While the node does not answer, they wait in this tab.  If it is not
 // known whether a transaction has arrived, the same token is sent again, so it cannot count twice.
-import {computed, effect, signal} from "@preact/signals";
+import {signal} from "@preact/signals";
 import {ApiError, NetworkError, SignedOutError, UnconfirmedError} from "jotchain/errors";
 import {hasStatus, isTemporary} from "jotchain/errors";
 import {decideOutcome} from "jotchain/outcome";
@@ -11,11 +11,13 @@ import {TaskQueue} from "jotchain/time";
 import type {Accepted, Action, LedgerFunction, RecordName, Transaction} from "jotchain/types";
 import type {ComponentChildren} from "preact";
 import {t} from "../texts";
+import {allChanges, changes, isUnsent} from "./change_list";
 import {describeError, describeMessage} from "./errors";
 import {keepRunning, markOffline, notify, offlineSince} from "./events";
 import {functions, looksAfterNode, noteFinal} from "./network";
 import {acceptsReaders} from "./readers";
 import {client, isInTerminal, walletId} from "./session";
+import {waitUntil} from "./wait_until";
 
 /** A clerk reads "Saved" for `final`, and "Saved, not final yet" for `saved`. */
 export type ChangeState = "waiting" | "saved" | "final" | "refused";
@@ -50,13 +52,6 @@ const copyChecks = new TaskQueue();
  */
 export const awaitTransaction = (id: string, wait: "block" | "saved"): Promise<Transaction> =>
   waits.run(() => client.requestShared(`/v1/transactions/${id}`, {query: {wait, timeout: 2}}));
-
-/** Waits until a condition of signals is true. */
-export async function waitUntil(condition: () => unknown) {
-  let stop = () => {};
-  await new Promise<void>((resolve) => stop = effect(() => void (condition() && resolve())));
-  stop();
-}
 
 let isProbing = false;
 
@@ -215,7 +210,6 @@ export class Change {
 const mayPassLater = (error: unknown) =>
   isTemporary(error) || error instanceof UnconfirmedError || error instanceof SignedOutError;
 
-const all = signal<Change[]>([]);
 const queues = new Map<string | undefined, TaskQueue>();  // by wallet
 
 /** Runs a task that uses the next numbers of the wallet.  The user's later changes wait for it. */
@@ -223,17 +217,6 @@ export function sendInTurn<T>(task: () => Promise<T>): Promise<T> {
   if (!queues.has(walletId.value)) queues.set(walletId.value, new TaskQueue());
   return queues.get(walletId.value)!.run(task);
 }
-
-/** The changes of the user in this tab, the newest first. */
-export const changes = computed(() => all.value.filter(({wallet}) => wallet === walletId.value));
-const isUnsent = (change: Change) => change.isOpen && !change.accepted.value;
-export const hasUnsentChanges = computed(() => all.value.some(isUnsent));
-export const hasOpenChanges = computed(() => changes.value.some((change) => change.isOpen));
-
-export const hasLoneChanges = () => changes.value.some((change) => change.isAlone.value);
-
-export const findChange = (collection: string, key: string) => changes.value.find(({description}) =>
-  description.records?.some((record) => record.collection === collection && record.key === key));
 
 /**
  * Saves the actions as one transaction, or proposes them if more admins must approve.  Returns when
@@ -246,13 +229,13 @@ export async function save(
 ) {
   if (!walletId.value) throw new SignedOutError();
   const change = new Change(description);
-  all.value = [change, ...all.value];
+  allChanges.value = [change, ...allChanges.value];
   const makeActions = typeof actions === "function" ? actions : async () => [actions].flat();
   sendInTurn(() => change.send(makeActions, seen));
   await unlessOffline(() => waitUntil(() => !isUnsent(change)));
   if (isUnsent(change)) change.note.value = t.changes.kept;
   if (!change.error) return change;
-  all.value = all.value.filter((other) => other !== change);
+  allChanges.value = allChanges.value.filter((other) => other !== change);
   throw change.error;
 }
 
@@ -260,10 +243,6 @@ export async function save(
 export function track(accepted: Accepted, description: Description) {
   const change = new Change(description);
   change.follow(change.accepted.value = accepted);
-  all.value = [change, ...all.value];
+  allChanges.value = [change, ...allChanges.value];
   return change;
 }
-
-// Titles can contain names, so only what must still be sent outlasts a session.
-walletId.subscribe(() => all.value = all.peek().filter(isUnsent));
-addEventListener("beforeunload", (event) => hasUnsentChanges.value && event.preventDefault());

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // How far the values of records can be trusted.
 import type {ComponentChildren as Children} from "preact";
-import {type ChangeState, findChange} from "../state/changes";
+import {findChange} from "../state/change_list";
+import type {ChangeState} from "../state/changes";
 import {admins, finalHeight, nameOrganisation, status} from "../state/network";
 import {t} from "../texts";
 import {formatList, formatNumber, showDirections} from "../texts/format";

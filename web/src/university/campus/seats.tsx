@@ -2,7 +2,7 @@
 // Tables of enrolments and their grades.
 import type {Row} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {findChange} from "../../state/changes";
+import {findChange} from "../../state/change_list";
 import {mayCall, mayRead} from "../../state/network";
 import {t} from "../../texts";
 import {HiddenNote} from "../../widgets/hidden_note";

@@ -2,7 +2,7 @@
 // Opens the forms of the registry.  Pages load this module when the user needs it.
 import type {Action, Row} from "jotchain/types";
 import {CallSheet} from "../../forms/call";
-import {findChange} from "../../state/changes";
+import {findChange} from "../../state/change_list";
 import {offlineSince} from "../../state/events";
 import {linkToRecord, navigate} from "../../state/router";
 import {client} from "../../state/session";
