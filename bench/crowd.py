@@ -29,13 +29,13 @@ def describe_person(name: str, key: QuickKey) -> dict[str, Any]:
     return {"name": name, "numbers": {part: f"{number:x}" for part, number in key.numbers.items()}}
 
 
-def measure(options: argparse.Namespace) -> dict[str, float]:
+def measure(options: argparse.Namespace) -> dict[str, float | None]:
     students = options.students + RECORDED_STUDENTS
     campus, recorder = Campus(students, with_results=students, clerks=options.clerks), Recorder()
     for record in record_student, record_clerk:
         extra = [options.idle_seconds] if record is record_student else []
         record(campus, Browser(), recorder, *extra).call("Page.close")
-    figures: dict[str, float] = {f"requests: {step}": recorder.count(step) for step in STEPS}
+    figures: dict[str, float | None] = {f"requests: {step}": recorder.count(step) for step in STEPS}
     figures |= {"files: reload": recorder.count("reload", files=True),
                 "sign-in, kB": recorder.count_bytes("sign-in") / 1000,
                 "new wallet, kB": recorder.received["new wallet"] / 1000}
@@ -66,7 +66,8 @@ def main() -> None:
     os.chdir(FOLDER)
     print(options.program)
     for title, figure in measure(options).items():
-        print(f"{title:48}{figure:>10.{0 if figure == int(figure) else 2}f}", flush=True)
+        shown = "never" if figure is None else f"{figure:.{0 if figure == int(figure) else 2}f}"
+        print(f"{title:48}{shown:>10}", flush=True)
     if options.before:
         sizes = [f"--{name.replace('_', '-')}={value}" for name, value in vars(options).items()
                  if name not in ("program", "before")]

@@ -31,7 +31,7 @@ const countAnswers = (/** @type {number[]} */ ...wanted) =>
  */
 async function runPhase(name, count, rate, task) {
   statuses.clear();
-  const [start, used] = [readSeconds(), readProcessorSeconds()];
+  const [start, used, own] = [readSeconds(), readProcessorSeconds(), process.cpuUsage()];
   const results = Array.from({length: Math.ceil(count)}, () => Infinity);
   const running = [];
   for (const index of results.keys()) {
@@ -39,6 +39,8 @@ async function runPhase(name, count, rate, task) {
     await sleep(start + (index + 1) / rate - readSeconds());
   }
   figures[`${name}: cores of the node`] = (readProcessorSeconds() - used) / (readSeconds() - start);
+  const {user, system} = process.cpuUsage(own);
+  figures[`${name}: cores of the replay`] = (user + system) / 1e6 / (readSeconds() - start);
   await Promise.race([Promise.all(running), sleep(WAIT_SECONDS_MAX)]);
   figures[`${name}: failed`] = results.filter((one) => one === Infinity).length;
   figures[`${name}: refused with 429 or 503`] = countAnswers(429, 503);
@@ -103,6 +105,9 @@ figures["sign-ins, s"] = readSeconds() - signInStart;
 
 const times = await runPhase("enrolments", plan.rate * plan.seconds, plan.rate, visitCourse);
 figures["enrolments within a second, %"] = (100 * times.filter((one) => one <= 1).length) / times.length;
+const sorted = times.toSorted((a, b) => a - b);
+figures["enrolments, median, s"] = sorted[Math.floor(sorted.length / 2)];
+figures["enrolments, 99th percentile, s"] = sorted[Math.floor(0.99 * sorted.length)];
 figures["memory before the overload, MiB"] = readMemory();
 
 let isOverloaded = true;
@@ -110,7 +115,8 @@ const readers = students.map(async (tab) => {
   const requests = plan.steps.home.filter((/** @type {any} */ one) => !one.target.includes("/events"));
   while (isOverloaded) await tab.send(requests);
 });
-await runPhase("overload", plan.seconds / 3, 1, () => enrol(chooseNext()));
+const delays = await runPhase("overload", plan.seconds / 3, 1, () => enrol(chooseNext()));
+figures["overload: slowest enrolment, s"] = Math.max(0, ...delays.filter(Number.isFinite));
 figures["memory in the overload, MiB"] = readMemory();
 isOverloaded = false;
 for (const tab of students) tab.close();

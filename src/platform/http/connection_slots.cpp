@@ -19,7 +19,7 @@ std::optional<ConnectionSlots::Id> ConnectionSlots::add(const std::string& addre
         return std::nullopt;
     if (slots_.size() >= slots_max_ && !make_room(group)) return std::nullopt;
     const Id id = ++uses_;
-    slots_[id] = {address, std::move(group), std::move(close), uses_};
+    slots_[id] = {address, std::move(group), std::move(close), uses_, is_proxy ? address : ""};
     return id;
 }
 
@@ -34,8 +34,17 @@ bool ConnectionSlots::assign(Id id, const std::string& address) {
         found->second.address = address;
         found->second.group = address_group(address);
         found->second.is_signed_in = false;
+        found->second.assigned = std::chrono::steady_clock::now();
     }
     return count_slots(address) <= per_address_max_;
+}
+
+std::size_t ConnectionSlots::count_unassigned(Time earliest) {
+    const std::scoped_lock lock{mutex_};
+    return static_cast<std::size_t>(std::ranges::count_if(slots_, [&](const auto& entry) {
+        const Slot& slot = entry.second;
+        return slot.address == slot.proxy && !slot.is_busy && slot.assigned >= earliest;
+    }));
 }
 
 void ConnectionSlots::set_busy(Id id, bool is_busy) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -27,6 +28,7 @@ namespace http {
 class ConnectionSlots {
   public:
     using Id = std::uint64_t;
+    using Time = std::chrono::steady_clock::time_point;
 
     static constexpr std::size_t kKnownAddressesMax = 1'024;
 
@@ -40,6 +42,9 @@ class ConnectionSlots {
 
     /// Lets a connection of the proxy count for an address.  Returns false if that has too many.
     bool assign(Id id, const std::string& address);
+    /// Counts the connections of the proxy that have had no client since `earliest` or later.  The
+    /// proxy is about to use or to close them.
+    [[nodiscard]] std::size_t count_unassigned(Time earliest);
     /// A busy connection keeps its slot, because closing it would not end the work for its request.
     void set_busy(Id id, bool is_busy);
     /// An idle connection waits for the first byte of its next request.
@@ -53,6 +58,8 @@ class ConnectionSlots {
         std::string group;
         std::function<void()> close;
         std::uint64_t last_use = 0;
+        std::string proxy = {};  // its address, if the connection is one of the proxy
+        Time assigned = std::chrono::steady_clock::now();
         bool is_busy = false;
         bool is_idle = false;
         bool is_signed_in = false;

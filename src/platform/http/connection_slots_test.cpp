@@ -96,6 +96,19 @@ TEST_F(FourSlots, a_shared_address_replaces_only_connections_without_a_credentia
     EXPECT_EQ(closed, "bc");
 }
 
+TEST_F(FourSlots, counts_the_connections_that_the_proxy_has_yet_to_use) {
+    const auto start = std::chrono::steady_clock::now();
+    const auto used = connect("127.0.0.1", true).value();
+    connect("127.0.0.1", true);
+    connect("10.0.0.1");
+    EXPECT_EQ(slots.count_unassigned(start), 2U);
+    slots.assign(used, "10.0.0.2");
+    EXPECT_EQ(slots.count_unassigned(start), 1U);
+    slots.assign(used, "127.0.0.1");
+    EXPECT_EQ(slots.count_unassigned(start), 2U);
+    EXPECT_EQ(slots.count_unassigned(start + std::chrono::hours{1}), 0U);
+}
+
 TEST_F(FourSlots, a_client_of_the_proxy_inherits_no_reservation) {
     const auto reused = connect("127.0.0.1", true).value();
     slots.assign(reused, "192.0.2.1");

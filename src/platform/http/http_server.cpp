@@ -48,7 +48,14 @@ constexpr std::int64_t kHandshakeBurstSeconds = 20;
 // A browser opens six connections.
 constexpr std::size_t kFewConnections = 8;
 // A client that finds the kernel's queue full waits a second before it tries again.
-constexpr int kListenBacklog = 1'024;
+constexpr int kListenBacklog = 4'096;
+// An overloaded proxy opens connections faster than it uses them.  Each further one would replace
+// another whose request is on its way, which may be a write.  So they wait in the kernel's queue.
+constexpr std::size_t kUnassignedConnectionsMax = 96;
+constexpr seconds kTimeOfProxy{1};
+constexpr std::chrono::milliseconds kPauseForProxy{2};
+static_assert(kUnassignedConnectionsMax + api::kHttpConnectionsPerAddressMax <
+              api::kHttpConnectionsMax);
 
 std::string title(int status) {
     return to_std_string(http::obsolete_reason(http::int_to_status(static_cast<unsigned>(status))));
@@ -249,6 +256,12 @@ struct HttpServer::Impl {
     awaitable<void> accept(tcp::acceptor& from) {
         error_code error;
         while (from.is_open()) {
+            if (slots.count_unassigned(std::chrono::steady_clock::now() - kTimeOfProxy) >=
+                kUnassignedConnectionsMax) {
+                asio::steady_timer pause{io, kPauseForProxy};
+                co_await pause.async_wait(into(error));
+                continue;
+            }
             auto strand = asio::make_strand(io);
             tcp::socket socket{strand};
             co_await from.async_accept(socket, into(error));
