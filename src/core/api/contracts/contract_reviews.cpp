@@ -19,7 +19,7 @@
 #include "registers/access/role_guards.hpp"
 #include "registers/catalog.hpp"
 #include "registers/differences/code_difference.hpp"
-#include "registers/differences/document_difference.hpp"
+#include "registers/differences/office_difference.hpp"
 #include "registers/sentence.hpp"
 
 namespace api {
@@ -53,13 +53,16 @@ std::string find_token_author(const std::string& token, const ledger::State& sta
     return record ? *base::parse_json(*record)->find("wallet")->string() : "";
 }
 
-std::vector<registers::Sentence> review_wordings(const registers::Register& proposed,
-                                                 const ledger::State& state) {
-    Json::Array wordings;
-    for (const auto& record : state.collection(registers::kWordingsCollection))
-        wordings.push_back(*base::parse_json(record.text));
+std::vector<registers::Sentence> review_office_records(const registers::Register& proposed,
+                                                       const ledger::State& state) {
+    const auto read = [&state](const std::string& collection) {
+        Json::Array records;
+        for (const auto& record : state.collection(collection))
+            records.push_back(*base::parse_json(record.text));
+        return records;
+    };
     const auto registered = registers::find_register(state, proposed.name);
-    return registers::describe_broken_wordings(*registered, proposed, wordings);
+    return registers::describe_office_losses(*registered, proposed, read);
 }
 
 Json warn_of_source(const std::string& name, const std::string& problem) {
@@ -244,7 +247,7 @@ void ContractReviews::complete(Review& review, const Json& payload,
     set_changed_code(review.item, draft, state_);
     const auto difference = registers::compare_contract(draft, state_, functions_, sources_);
     std::vector sentences{registers::announce_contract(payload, state_)};
-    const auto wordings = review_wordings(*draft.parsed, state_);
+    const auto wordings = review_office_records(*draft.parsed, state_);
     for (const auto* more : {&difference.sentences, &wordings, &difference.obstacles})
         sentences.insert(sentences.end(), more->begin(), more->end());
     if (review.mismatch->empty())

@@ -16,7 +16,7 @@
 #include "ledger/contracts/records.hpp"
 #include "registers/catalog.hpp"
 #include "registers/differences/collection_history.hpp"
-#include "registers/differences/document_difference.hpp"
+#include "registers/differences/office_difference.hpp"
 #include "registers/differences/offline_registry.hpp"
 #include "registers/differences/schema_members.hpp"
 #include "registers/parser/earlier_sources.hpp"
@@ -87,13 +87,14 @@ std::int64_t count_unconverted(const Node& node, const std::string& collection,
     return 0;
 }
 
-/// A network without documents has none, and a node without lists cannot tell.
-base::Json::Array request_wordings(const Node& node, const NodeRecords& records) try {
-    base::Json::Array wordings;
-    if (!ledger::find_contract(records, registers::kWordingsCollection)) return wordings;
-    RecordReader{node, request_collection(node, registers::kWordingsCollection)}.read(
-        {}, [&](ListedRecord record) { wordings.push_back(std::move(record.stored)); });
-    return wordings;
+/// A network without the template has none, and a node without lists cannot tell.
+base::Json::Array request_office_records(const Node& node, const NodeRecords& records,
+                                         const std::string& collection) try {
+    base::Json::Array stored;
+    if (!ledger::find_contract(records, collection)) return stored;
+    RecordReader{node, request_collection(node, collection)}.read(
+        {}, [&](ListedRecord record) { stored.push_back(std::move(record.stored)); });
+    return stored;
 } catch (const RefusedError&) {
     return {};
 }
@@ -122,10 +123,12 @@ ComparedContract::ComparedContract(const Node& node, const Source& source) {
     const auto keys = records.load("functions");
     draft = make_next_draft(source, request_lineage(source.contract.file.name, records, keys));
     compare_with_state(*this, records, keep_function_names(keys), request_function_sources(node));
+    const auto read = [&](const std::string& collection) {
+        return request_office_records(node, records, collection);
+    };
     if (const auto registered = registers::find_register(records, source.contract.file.name);
         !registered->name.empty())
-        std::ranges::move(registers::describe_broken_wordings(*registered, *draft.parsed,
-                                                              request_wordings(node, records)),
+        std::ranges::move(registers::describe_office_losses(*registered, *draft.parsed, read),
                           std::back_inserter(difference.sentences));
 }
 

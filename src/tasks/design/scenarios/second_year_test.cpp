@@ -33,6 +33,8 @@ collection holders keep history {
 collection licences keep history, label "Licences" {
     key no: number; holder: ref holders; state: string("a", "b") default "a";
     ends?: private date; seen?: date; scan?: private file;
+    derived remind = ends - 30;
+    derived visits = count(fees by licence) + if(exists(seen), 1, 0);
     create, update, erase by clerk;
 }
 collection fees keep history {
@@ -72,13 +74,14 @@ struct SecondYear : testing::Test {
     }
     /// Returns the last line of the answer.
     [[nodiscard]] std::string compute(const std::string& formulas, const char* user = "alice",
-                                      const char* keys = R"("1","2","3","9")") const {
+                                      const char* keys = R"("1","2","3","9")",
+                                      const char* more = "") const {
         auto reply = node.user(user).node.send(
             "POST", "/v1/design/values",
             {"application/json",
              fmt::format(R"({{"collection":"licences","today":"2027-02-01","keys":[{}],)"
-                         R"("formulas":[{}]}})",
-                         keys, formulas)});
+                         R"("formulas":[{}]{}}})",
+                         keys, formulas, more)});
         if (reply.status != 200) return std::to_string(reply.status);
         return reply.body.substr(reply.body.rfind("{}\n") + 3);
     }
@@ -175,6 +178,25 @@ TEST_F(SecondYear, computes_the_formulas_of_a_button_for_the_columns_that_they_f
                                   R"({"value":null}]})"));
     EXPECT_THAT(answer, HasSubstr(R"({"key":"3","revision":1,"values":[{"value":null})"));
     EXPECT_THAT(answer, Not(HasSubstr(R"("key":"9")")));
+}
+
+TEST_F(SecondYear, says_which_derived_columns_a_button_changes) {
+    const auto formulas =
+        fill("licences.ends", "EDATE(Ends, 12)") + ',' + fill("licences.seen", "TODAY()");
+    const auto preview = [&](const char* more, const char* user = "alice") {
+        return compute(formulas, user, R"("1")", more);
+    };
+    const std::string remind =
+        R"("remind":{"after":{"value":"2028-01-01"},"before":{"value":"2027-01-01"}})";
+    EXPECT_THAT(preview(R"(,"edits":2)"),
+                HasSubstr(remind + R"(,"visits":{"after":{"value":3},"before":{"value":2}})"));
+    EXPECT_THAT(preview(R"(,"edits":1)"), HasSubstr('{' + remind + '}'));
+    EXPECT_THAT(preview(R"(,"edits":2,"adds_to":["fees"])"), HasSubstr('{' + remind + '}'));
+    EXPECT_THAT(preview(R"(,"edits":1)", "bob"), HasSubstr(R"("derived":{})"));
+    EXPECT_THAT(preview(""), Not(HasSubstr("derived")));
+    EXPECT_EQ(preview(R"(,"edits":3)"), "400");
+    EXPECT_THAT(compute(fill("licences.ends", ""), "alice", R"("1")", R"(,"edits":1)"),
+                HasSubstr(R"("remind":{"after":{"value":null})"));
 }
 
 TEST_F(SecondYear, computes_a_button_with_the_rights_of_its_user_and_logs_the_read) {

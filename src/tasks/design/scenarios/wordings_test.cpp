@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Changes a register whose columns the wordings of letters use.
+// Changes a register whose columns the wordings of letters and the buttons use.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -26,6 +26,7 @@ collection payers keep history {
 }
 collection bills {
     key id: int; payer?: ref payers; due?: date; fax?: string(1..99);
+    state?: string("open", "sent", "paid"); kind?: string("plain", "urgent");
     derived total = sum(items.amount by bill);
     create, update by clerk;
 }
@@ -33,6 +34,7 @@ collection items {
     key id: int; bill: ref bills; amount: int; what?: string(1..99);
     create by clerk;
 }
+view "Due" = bills where exists(id);
 )";
 
 struct BillingLetters : testing::Test {
@@ -62,6 +64,21 @@ struct BillingLetters : testing::Test {
                 warnings.push_back(values[1].text + '.' + values[0].text + ' ' + values[2].text);
         return warnings;
     }
+    /// Returns the first sentence of each warning.
+    [[nodiscard]] std::string warn_of_buttons(Edits edits) const {
+        std::string warnings;
+        for (const auto& one :
+             client::ComparedContract{admin.node, edit(edits)}.difference.sentences)
+            if (one.code.starts_with("button."))
+                warnings += one.text.substr(0, one.text.find('.') + 1);
+        return warnings;
+    }
+    void add_button(const char* name, const char* steps) const {
+        const auto record = base::Json::object(
+            {{"id", name}, {"name", name}, {"steps", steps}, {"subject", "bills"}});
+        node.user("alice").submit(R"([{"action":"create_record_button","record":)" +
+                                  base::write_json(record) + "}]");
+    }
     void apply(Edits edits) {
         source = edit(edits).text;
         admin.register_source(source);
@@ -69,7 +86,7 @@ struct BillingLetters : testing::Test {
     }
 
     test_node::TestNode node{
-        {kBillsAndPayersSource, {{"alice", {"document_editor"}}, {"bob", {}}}}};
+        {kBillsAndPayersSource, {{"alice", {"button_editor", "document_editor"}}, {"bob", {}}}}};
     const test_node::User& admin = node.user("founder");
     std::string source = kBillsAndPayersSource;
     int version = 1;
@@ -98,6 +115,27 @@ TEST_F(BillingLetters, a_wording_follows_a_rename_until_the_column_is_removed) {
                 testing::ElementsAre(R"(payers.city "Reminder")"));
     apply({{renamed, "removed city, town"}});
     EXPECT_THAT(warn({}), testing::IsEmpty());
+}
+
+TEST_F(BillingLetters, a_removed_column_choice_or_view_names_the_buttons_that_use_it) {
+    admin.register_source(std::string{templates::find_built_in("buttons")->sources.front().text});
+    add_button("Send",
+               R"json({"set":[{"column":"state","formula":"\"sent\""}],"add":[{"table":"items",
+        "reference":"bill","set":[{"column":"amount","formula":"if(exists(payer.town), count(items by bill where exists(what)), 0)"}]}],
+        "when":{"view":"Due","filters":[{"member":"kind","oneOf":["urgent"]}]}})json");
+    add_button("Broken", R"({"set":[{"column":7,"formula":"(("}],"add":3,"when":[]})");
+    EXPECT_EQ(warn_of_buttons({{"town?: private string(1..99)", "removed town"}}),
+              R"(The column town of payers is used by these buttons: "Send".)");
+    EXPECT_EQ(warn_of_buttons({{"what?: string(1..99)", "removed what"}}),
+              R"(The column what of items is used by these buttons: "Send".)");
+    EXPECT_EQ(warn_of_buttons({{R"(kind?: string("plain", "urgent"))", "removed kind"}}),
+              R"(The column kind of bills is used by these buttons: "Send".)");
+    EXPECT_EQ(
+        warn_of_buttons({{R"("sent", )", ""}}),
+        R"(The column state of bills no longer offers "sent", which these buttons use: "Send".)");
+    EXPECT_EQ(warn_of_buttons({{R"(view "Due")", R"(view "All")"}}),
+              R"(The view "Due" is the condition of these buttons: "Send".)");
+    EXPECT_EQ(warn_of_buttons({{R"(, "paid")", ""}, {"due?: date", "removed due"}}), "");
 }
 
 TEST_F(BillingLetters, an_admin_who_approves_the_removal_gets_the_warning_too) {

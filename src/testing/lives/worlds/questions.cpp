@@ -329,6 +329,15 @@ Questions ask_button_values(const Subject& subject, const Endpoint& endpoint) {
             bodies.push_back(base::write_json(Json::object(
                 {{"collection", "items"}, {"formulas", Json::Array(1, formula)}, {"keys", keys}})));
         }
+    for (const auto& probe : subject.probes) {
+        if (probe.collection != "items") continue;
+        const auto emptying =
+            Json::object({{"collection", "items"}, {"column", probe.column}, {"source", ""}});
+        bodies.push_back(base::write_json(Json::object({{"collection", "items"},
+                                                        {"edits", 1},
+                                                        {"formulas", Json::Array(1, emptying)},
+                                                        {"keys", keys}})));
+    }
     return post_each(subject, endpoint, bodies);
 }
 

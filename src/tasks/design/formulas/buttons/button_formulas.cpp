@@ -84,7 +84,8 @@ Term ButtonFormulas::read_term(const ButtonFormula& formula,
 CheckedFormula ButtonFormulas::add_or_throw(const ButtonFormula& formula) {
     const auto& filled = find_filled(formula.filled);
     const auto label = scope_.label_of(formula.filled.collection, filled.name);
-    if (text::clean(formula.text).empty()) return {};
+    if (text::clean(formula.text).empty())
+        return {.source = "", .text = "", .filled = {formula.filled.collection, filled.name}};
     auto all = scope_.tables;
     auto& column = all.at(table_).emplace_back(lang::FormulaColumn{
         .name = name_button_column(added_.size()), .formula = read_term(formula, filled)});

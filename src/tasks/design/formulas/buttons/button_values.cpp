@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "design/formulas/buttons/button_values.hpp"
 
+#include <map>
 #include <set>
 #include <utility>
 
@@ -11,6 +12,7 @@
 #include "contract/contract.hpp"
 #include "contract/formats.hpp"
 #include "design/file_survey.hpp"
+#include "design/formulas/buttons/edited_inputs.hpp"
 #include "design/formulas/buttons/listed_inputs.hpp"
 #include "design/json/optional_members.hpp"
 #include "registers/access/readers.hpp"
@@ -86,33 +88,66 @@ std::set<std::string> list_tables_with_private_inputs(
     return names;
 }
 
+Json describe_button_cell(const registers::Cell& cell) {
+    return cell ? Json::object({{"value", *cell}})
+                : Json::object({{"cause", name_cause(cell.error().cause)}});
+}
+
+/// Returns those of the columns whose cells differ, by name.
+Json describe_derived_changes(const std::vector<const registers::DerivedColumn*>& columns,
+                              const std::string& key, registers::DerivedEvaluator& before,
+                              registers::DerivedEvaluator& after) {
+    auto changes = Json::object({});
+    for (const auto* column : columns) {
+        const auto old = before.evaluate(*column, key);
+        if (const auto next = after.evaluate(*column, key); next != old)
+            changes.set(column->name, Json::object({{"after", describe_button_cell(next)},
+                                                    {"before", describe_button_cell(old)}}));
+    }
+    return changes;
+}
+
 Json::Array compute_records(const client::Node& node, const registers::Register& contract,
                             const ValuesRequest& request, const registers::DerivedColumns& plan,
-                            const std::vector<std::string>& names,
+                            const std::vector<CheckedFormula>& formulas,
                             const std::function<void()>& tick) {
     std::vector<const registers::DerivedColumn*> columns;
-    columns.reserve(names.size());
-    for (const auto& name : names) columns.push_back(plan.find(request.table, name));
-    ListedInputs inputs{node, list_tables_with_private_inputs(contract, plan, columns)};
+    std::set<std::string> edited;
+    for (const auto& formula : formulas) {
+        if (columns.size() < request.edits) edited.insert(formula.filled.name);
+        columns.push_back(plan.find(request.table, formula.column));
+    }
+    const auto following =
+        list_following_columns(plan, contract.table(request.table), edited, request.adds_to);
+    auto with_private = list_tables_with_private_inputs(contract, plan, columns);
+    with_private.merge(list_tables_with_private_inputs(contract, plan, following));
+    ListedInputs inputs{node, std::move(with_private)};
     inputs.load(request.table, request.keys);
-    registers::DerivedEvaluator evaluator{
-        plan, inputs, request.today.value_or(contract.utc_offset.day_of(node.clock().now()))};
+    const auto today = request.today.value_or(contract.utc_offset.day_of(node.clock().now()));
+    registers::DerivedEvaluator evaluator{plan, inputs, today};
     Json::Array records;
     for (const auto& key : request.keys) {
         tick();
         const auto* record = inputs.find(request.table, key);
         if (record == nullptr) continue;
         Json::Array values;
+        std::map<std::string, registers::Cell> edits;
         for (const auto* column : columns) {
             const auto cell =
                 column != nullptr ? evaluator.evaluate(*column, key) : registers::Cell{};
-            values.push_back(cell ? Json::object({{"value", *cell}})
-                                  : Json::object({{"cause", name_cause(cell.error().cause)}}));
+            if (values.size() < request.edits)
+                edits.emplace(formulas[values.size()].filled.name, cell);
+            values.push_back(describe_button_cell(cell));
         }
         records.push_back(
             Json::object({{"key", key},
                           {"revision", base::loose::number_or(record->stored, "revision", 0)},
                           {"values", std::move(values)}}));
+        if (following.empty()) continue;
+        EditedInputs changed{inputs, request.table, key, std::move(edits)};
+        registers::DerivedEvaluator afterwards{plan, changed, today};
+        records.back().set("derived",
+                           describe_derived_changes(following, key, evaluator, afterwards));
     }
     return records;
 }
@@ -120,12 +155,16 @@ Json::Array compute_records(const client::Node& node, const registers::Register&
 }  // namespace
 
 ValuesRequest ValuesRequest::parse(const Json& json) {
-    const OptionalMembers given{json, {"collection", "formulas", "keys", "language", "today"}};
+    const OptionalMembers given{
+        json, {"adds_to", "collection", "edits", "formulas", "keys", "language", "today"}};
     ValuesRequest request{client::text_of(json, "collection"), given.text("language"),
                           contract::parse_date(given.text("today")), given.texts("keys")};
     for (const Json& formula : client::list_of(json, "formulas"))
         request.formulas.push_back(parse_button_formula(formula));
-    if (request.formulas.size() > kButtonFormulasMax || request.keys.size() > kButtonKeysMax ||
+    request.edits = given.number("edits", std::ssize(request.formulas));
+    request.adds_to = given.texts("adds_to");
+    if (request.formulas.size() > kButtonFormulasMax ||
+        request.adds_to.size() > kButtonFormulasMax || request.keys.size() > kButtonKeysMax ||
         given.has("today") != request.today.has_value() || !contract::is_name(request.table))
         throw client::RefusedError{"The request exceeds a limit."};
     return request;
@@ -144,19 +183,19 @@ Json compute_button_values(const client::Node& node, const ValuesRequest& reques
     }
     const auto plan = formulas.plan();
     Json::Array described;
-    std::vector<std::string> names;
+    std::vector<CheckedFormula> valid;
     for (const auto& checked : results) {
         described.push_back(describe_checked_formula(checked));
         if (!checked) continue;
-        names.push_back(checked->column);
+        valid.push_back(*checked);
         if (auto exposures = describe_exposures(*contract, plan, request.table, *checked);
             !exposures.empty())
             described.back().set("exposures", std::move(exposures));
     }
-    const bool are_valid = names.size() == request.formulas.size();
+    const bool are_valid = valid.size() == request.formulas.size();
     return Json::object(
         {{"formulas", std::move(described)},
-         {"records", are_valid ? compute_records(node, *contract, request, plan, names, tick)
+         {"records", are_valid ? compute_records(node, *contract, request, plan, valid, tick)
                                : Json::Array{}}});
 }
 

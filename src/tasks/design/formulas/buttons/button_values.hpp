@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -19,6 +20,9 @@ struct ValuesRequest {
     std::optional<std::int64_t> today = {};  // by default that of the contract
     std::vector<std::string> keys = {};
     std::vector<ButtonFormula> formulas = {};
+    /// That many of the first formulas change the record itself.  Its derived columns follow them.
+    std::size_t edits = 0;
+    std::vector<std::string> adds_to = {};  // the tables that get rows
 
     /// Throws client::RefusedError for a wrong member, and beyond the limits.
     static ValuesRequest parse(const base::Json& json);
