@@ -76,7 +76,7 @@ function OrphanTicks({offers, ticked, onChange}: OrphanProps): VNode {
   }
   return <>
     <KeptRecords title={words.kept} records={offers.flatMap((one) => one.erasure ? [] : one.record)}/>
-    {erasable.length > 0 && <fieldset class="after">
+    {erasable.length > 0 && <fieldset>
       <legend>{words.title}</legend>
       <p class="under">{words.advice}</p>
       {erasable.length > 1 && <label class="tickbox">
@@ -148,15 +148,15 @@ function PlanSheet({id, name, records, orphans, gaps, onErased}: Props & Plan): 
   return <Sheet title={t.records.eraseTitle(name)} action={t.records.eraseTicked} isDangerous
     onSubmit={submit}>
     <BulkProgress monitor={monitor}/>
+    {orphanTicks}
+    {doubtful > 0 && <Note kind="warn" title={t.erasing.doubtful(doubtful)}/>}
     <RecordCounts records={[...new Set(chosen.map(({record}) => record))]}/>
     <p>{t.records.eraseEffect(deletionDay(Date.now() / 1000))}</p>
     <ErasureEffects collections={declared.map(({record}) => record.collection)}/>
     {warning && <p>{warning}</p>}
     {erasures.some(({action}) => isOfCertificate(action.action)) && <p>{t.records.withdraws}</p>}
     {remarks}
-    {doubtful > 0 && <Note kind="warn" title={t.erasing.doubtful(doubtful)}/>}
     <ReasonField reason={reason}/>
-    {orphanTicks}
     {erasures.length > 0 && <fieldset class="after">
       <legend>{t.records.untick}</legend>
       {erasures.map((erasure, index) => <ErasureTick erasure={erasure} name={`erase-${index}`}
