@@ -82,7 +82,7 @@ STATE = re.compile(r"^\s*(thread_local|static(?!_assert)(?!\s+(const|constexpr|c
 TEMPLATE_FOLDERS = ("src/tasks/certificates/", "src/testing/sim/", "programs/sim/", "src/app/devnet/demo/",
                     "programs/jotchain/commands/records/site.", "programs/jotchain/commands/access/browser_login.",
                     "src/tasks/notary/", "src/language/statements/incidents.", "src/testing/lives/",
-                    "src/language/registers/differences/document_difference.")
+                    "src/language/registers/differences/office_difference.")
 # Names in templates that also have a general meaning.
 GENERAL_NAMES = set(
     "account after amount average began block by candidates certificate certificates changed_by changes checked choice "

@@ -62,8 +62,12 @@ test("each of 500 records has one new invoice", async ({office, context, usualRe
   await office.close();
 
   const page = await context.newPage();
-  await signIn(page, node, "records/holders");
-  await expect(page.locator("main")).toContainText("“Renew” for 500 records is not finished.");
+  await signIn(page, node);
+  const task = page.locator(".todo li", {hasText: "“Renew” for 500 records is not finished."});
+  await task.getByRole("link").click();
+  await expect(page.locator("main .note")).toContainText(
+    "“Renew” for 500 records is not finished.",
+  );
   await checkAccessibility(page, "button_unfinished");
   const readRuns = () =>
     page.evaluate(() => Object.entries(localStorage).filter(([name]) => name.startsWith("button")));

@@ -23,6 +23,13 @@ async function fillFormulas(page, group, formulas) {
   }
 }
 
+/** Leaves the open table for its buttons, so that a new one proposes the table's condition. */
+export async function openButtons(page) {
+  await click(page.locator(".head"), "More");
+  await click(page.locator(":popover-open"), "Buttons");
+  await page.getByRole("link", {name: "New button"}).waitFor();
+}
+
 /**
  * Leaves the editor open.  `set` has the formulas by the labels of their columns, and `add` has such
  * formulas under the label of each link, such as "Fees (Licence)".  `letter` names a wording.

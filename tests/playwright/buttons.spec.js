@@ -8,6 +8,7 @@ import {
   confirmButton,
   defineButton,
   findChanges,
+  openButtons,
   saveButton,
   setUpButtons,
 } from "./button_steps.js";
@@ -63,6 +64,8 @@ const STEPS = {
       {field: "Valid until"},
       "\n",
       {field: "QR code of the certificate"},
+      "\n",
+      {table: "Fees (Licence)", columns: ["Fee no."]},
     ];
     await writeWording(office, "licences", {name: "Renewal", Text});
     await saveWording(office);
@@ -111,6 +114,7 @@ const STEPS = {
     const paper = findDocuments(office);
     await expect(paper.locator("svg.qr")).toBeVisible();
     await expect(paper.locator("img.picture")).toHaveJSProperty("naturalWidth", 210);
+    await expect(paper.locator("tbody tr")).toHaveText(["F062"]);
     await takePicture(office, "button_letter");
     expect(await listFees(node, "L003")).toEqual(["F003", "F062"]);
   },
@@ -152,6 +156,46 @@ const STEPS = {
     await expect(findDocuments(office)).toHaveCount(2);
     expect(await listFees(node, "L003")).toEqual(["F003", "F062", "F064"]);
     expect(await listFees(node, "L004")).toEqual(["F004"]);
+  },
+
+  async "a condition has no private value, and leaves out what it cannot decide"({office, node}) {
+    const dialog = office.getByRole("dialog");
+    async function addFilter(column, fill) {
+      await click(office, "Add a filter");
+      await dialog.getByLabel("Column").selectOption({label: column});
+      await fill();
+      await click(dialog, "Apply");
+    }
+    await goTo(office, "records/holders");
+    await openButtons(office);
+    await defineButton(office, "holders", {name: "Note", set: {Notes: '"Seen"'}});
+    await addFilter("Bond", () => dialog.getByLabel("From").fill("7.50"));
+    await addFilter("District", () => dialog.getByLabel("North").check());
+    await click(office, "Save");
+    await expect(office.locator("main")).toContainText("it cannot have this private value");
+    await office.getByRole("button", {name: /^Remove.*Bond/}).click();
+    await saveButton(office);
+    await node.cli("submit", '{"action":"erase_holder","id":"H006","erased":["district"]}');
+    await goTo(office, "records/holders");
+    for (const key of ["H003", "H004", "H006"]) await findTick(office, key).check();
+    await click(office.locator(".bulk"), "Note");
+    await expect(findChanges(office)).toHaveText([/H003/]);
+    await expect(dialog.locator(".reasons")).toHaveText(/H004.*not meet.*H006.*not known whether/);
+    await click(dialog, "Cancel");
+  },
+
+  async "retiring a choice names the button that uses it"({office}) {
+    await click(office.locator("thead"), "District");
+    await office
+      .locator(":popover-open")
+      .getByRole("button", {name: /choices/i})
+      .click();
+    await office
+      .getByLabel(/: North$/)
+      .and(office.getByRole("checkbox"))
+      .uncheck();
+    await expect(office.getByRole("dialog")).toContainText(/no longer offers .North., .*Note/);
+    await click(office.getByRole("dialog"), "Cancel");
   },
 
   async "a trainee does not get the button"({browser, node}) {

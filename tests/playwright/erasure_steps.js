@@ -18,6 +18,7 @@ export async function addRetentionView(page, table, column) {
   await expect(page.locator(".sentences").first()).toContainText(VIEW);
   await takePicture(page, "retention_view");
   await click(page, "Apply the change");
+  await expect(page.getByText("The register is changed.")).toBeVisible();
   await follow(page, VIEW);
 }
 

@@ -7,6 +7,7 @@ import {
   confirmButton,
   defineButton,
   findChanges,
+  openButtons,
   saveButton,
   setUpButtons,
 } from "./button_steps.js";
@@ -187,13 +188,25 @@ const STEPS = {
   },
 
   async "the clerk defines the button Renew"({office}) {
+    const steps = {set: {Start: "End"}, certificate: true};
     await setUpButtons(office, "licences");
-    await defineButton(office, "licences", {
-      name: "Renew",
-      set: {Start: "End"},
-      add: {"Invoices (Licence)": {Amount: "150"}},
-      certificate: true,
-    });
+    await defineButton(office, "licences", {name: "Extend", ...steps});
+    await saveButton(office);
+    await goTo(office, "design/licensing");
+    await click(office, "Add a view: Licences");
+    await office.getByLabel("Name of the view").fill("Renewals due");
+    await office.getByLabel("Column", {exact: true}).selectOption("End");
+    await office.getByLabel("Plus days").fill("30");
+    await expect(office.locator(".sentences").first()).toContainText("Renewals due");
+    await click(office, "Apply the change");
+    await expect(office.getByText("The register is changed.")).toBeVisible();
+    await follow(office, "Renewals due");
+    await expect(office.getByRole("grid", {name: "Renewals due"})).toBeVisible();
+    await openButtons(office);
+    const add = {"Invoices (Licence)": {Amount: "150"}};
+    await defineButton(office, "licences", {name: "Renew", ...steps, add});
+    await expect(office.getByLabel("View", {exact: true})).toHaveValue("Renewals due");
+    await takePicture(office, "button_condition");
     await saveButton(office);
     await goTo(office, "home");
     await expect(office.locator(".starts button")).toContainText(["Add licence"]);
@@ -204,12 +217,15 @@ const STEPS = {
     await advanceTo("2026-03-20", story);
     await goTo(office, "records/licences/L009");
     await click(office.locator(".head"), "Renew");
-    await expect(findChanges(office)).toHaveText([/L009.*1 Apr 2025 → 1 Apr 2026.*150\.00/]);
+    await expect(findChanges(office)).toHaveText([
+      /L009.*Leyla Quist.*1 Apr 2025 → 1 Apr 2026.*1 Apr 2026 → 1 Apr 2027.*150\.00/,
+    ]);
     await expect(dialog).toContainText("The last day of each certificate becomes public.");
     await takePicture(office, "button_preview");
     await confirmButton(office, "Renew");
     await expect(dialog).toContainText("Changed: 1 record. Certificates issued: 1");
     await click(dialog.locator("footer"), "Close");
+    await expect(office.locator(".head").getByRole("button", {name: "Renew"})).toHaveCount(0);
     story.link = await copyCertificateLink(office, "licences", "L009");
     await expectVerdict(story, story.link, "Genuine", NAME, "1 Apr 2027");
     await expectVerdict(story, story.firstLink, "Withdrawn");
@@ -217,10 +233,21 @@ const STEPS = {
     await expectCell(office, "L009", "Invoice no", "INV-1009");
   },
 
-  async "the button gives no endless certificate to a licence without a start"({office, dialog}) {
+  async "a second press leaves it out, and shows the last invoice of another"({office, dialog}) {
+    await openTable(office, "Licences");
+    for (const hasText of ["L002", "L009"])
+      await office.locator("tr.record", {hasText}).getByRole("checkbox").check();
+    await click(office.locator(".bulk"), "Renew");
+    await expect(dialog.locator(".reasons")).toHaveText(/L009.*does not meet the condition/);
+    await expect(findChanges(office)).toHaveText([/L002.*Newest so far: .*Paid on 11 Feb 2025/]);
+    await takePicture(office, "button_left_out");
+    await click(dialog, "Cancel");
+  },
+
+  async "a button gives no endless certificate to a licence without a start"({office, dialog}) {
     await goTo(office, "records/licences/L008");
-    await click(office.locator(".head"), "Renew");
-    await confirmButton(office, "Renew");
+    await click(office.locator(".head"), "Extend");
+    await confirmButton(office, "Extend");
     await expect(dialog).toContainText(/Certificates issued: 0.*L008.*It has no last day./);
     await click(dialog.locator("footer"), "Close");
   },
@@ -236,6 +263,7 @@ const STEPS = {
     await addRetentionView(office, "Licences", "End");
     await startErasure(office, "L009");
     await expect(dialog.locator(".counts li")).toHaveCount(3); // with its invoice and its certificate
+    await expect(dialog.locator(".body > :is(fieldset, p, ul)").first()).toContainText(NAME);
     await dialog.getByLabel(NAME).check();
     await takePicture(office, "erasure");
     await click(dialog, "Erase the data");

@@ -10,6 +10,8 @@ const parse = (steps) => parseSteps(JSON.stringify(steps));
 
 test("the stored form is read back, and its formulas keep their order", () => {
   assert.deepEqual(parse(RENEW), RENEW);
+  const when = {view: "Due", filters: [{member: "state", oneOf: ["active"]}]};
+  assert.deepEqual(parse({...RENEW, when, only_added: true}), {...RENEW, when, only_added: true});
   assert.deepEqual(listAssignments("licences", withFormulas(RENEW, ["a", "b"])), [
     {table: "licences", column: "until", formula: "a"},
     {table: "fees", column: "amount", formula: "b"},
@@ -30,6 +32,21 @@ test("any other text is refused", () => {
     {add: [{table: "fees", set: []}]},
     {certificate: "yes"},
     {wording: null},
+    {only_added: false},
+    {when: {}},
+    {when: {view: "Due", filters: [], other: 1}},
+    {when: {view: "", filters: [{member: "state"}]}},
+    {when: {view: "", filters: [{member: "state", oneOf: []}]}},
+    {when: {view: "", filters: [{member: "state", like: "a"}]}},
+    {
+      when: {
+        view: "",
+        filters: [
+          {member: "fee", from: 1},
+          {member: "fee", to: 2},
+        ],
+      },
+    },
   ])
     assert.equal(parse({...RENEW, ...part}), "unreadable", JSON.stringify(part));
   assert.equal(parse({...NO_STEPS, certificate: true}), "noChange");
@@ -74,7 +91,7 @@ async function search(steps, keys, log) {
     pages++;
     return {changes: [log[after]], next: after + 1 < log.length ? after + 1 : undefined};
   });
-  return [[...found], pages];
+  return [[...found.keys()], pages];
 }
 
 test("a record is done only if the user's transaction has added its invoice", async () => {

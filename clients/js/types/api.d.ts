@@ -321,6 +321,10 @@ export interface components {
             today?: string;
             keys?: string[];
             formulas: components["schemas"]["DesignGivenFormula"][];
+            /** @description That many of the first formulas change the record itself. */
+            edits?: number;
+            /** @description The tables that get rows. */
+            adds_to?: string[];
         };
         /** @description It has either `text` or `source`. */
         DesignGivenFormula: {
@@ -362,6 +366,14 @@ export interface components {
             /** @description The revision from which the values are computed. */
             revision: number;
             values: components["schemas"]["DesignValue"][];
+            /** @description The derived columns that the `edits` change, without those that search a table of `adds_to`. */
+            derived?: {
+                [key: string]: components["schemas"]["DesignDerivedChange"];
+            };
+        };
+        DesignDerivedChange: {
+            before: components["schemas"]["DesignValue"];
+            after: components["schemas"]["DesignValue"];
         };
         /** @description It has one member. */
         DesignValue: {
@@ -3492,6 +3504,7 @@ export type DesignValues = components['schemas']['DesignValues'];
 export type DesignCheckedFormula = components['schemas']['DesignCheckedFormula'];
 export type DesignExposure = components['schemas']['DesignExposure'];
 export type DesignRecordValues = components['schemas']['DesignRecordValues'];
+export type DesignDerivedChange = components['schemas']['DesignDerivedChange'];
 export type DesignValue = components['schemas']['DesignValue'];
 export type DesignChoices = components['schemas']['DesignChoices'];
 export type DesignColumn = components['schemas']['DesignColumn'];

@@ -8,6 +8,7 @@ import {isSetUp, useUsable} from "../documents/office_records";
 import {Saving} from "../documents/saving";
 import {WORDINGS} from "../documents/store";
 import {findCertificateKind} from "../state/certificates";
+import {listForButtons} from "../state/documents";
 import {singularOf} from "../state/labels";
 import {useQuery} from "../state/query";
 import {linkTo} from "../state/router";
@@ -17,6 +18,7 @@ import {Loaded} from "../widgets/loaded";
 import {Additions} from "./additions";
 import {Assignments} from "./assignments";
 import {listChangeable, listLacking} from "./columns";
+import {ConditionField, finishCondition} from "./condition_field";
 import {Exposures, describeExposures} from "./exposures";
 import {useFollowing} from "./following";
 import {readFormulas} from "./formulas";
@@ -76,8 +78,9 @@ function Form({table, all, base, first}: Props & {base?: SavedButton; first: Dra
   const lastField = useRef<HTMLTextAreaElement | undefined>(undefined);
   const change = (part: Partial<Steps>): void => setSteps((last) => ({...last, ...part}));
   const noteFormulas = useFollowing(table, steps, setSteps);
+  const listsRows = !!steps.wording && steps.add.length > 0;
   async function finish(): Promise<{steps: string}> {
-    writeSteps(steps);
+    writeSteps({...steps, when: undefined});
     const read = await readFormulas(table, steps, "text", new AbortController().signal);
     setFaults(assignFaults(steps, read));
     if (read.some(({fault}) => fault)) throw new Error(words.correctFormulas);
@@ -85,7 +88,9 @@ function Form({table, all, base, first}: Props & {base?: SavedButton; first: Dra
     setExposures(found);
     if (found.some((one) => !exposures.includes(one))) throw new Error(words.confirmReaders);
     const sources = read.map(({source}) => source);
-    return {steps: writeSteps(withFormulas(steps, sources))};
+    const when = steps.when && (await finishCondition(table, steps.when));
+    const only_added = listsRows ? steps.only_added : undefined;
+    return {steps: writeSteps({...withFormulas(steps, sources), when, only_added})};
   }
   function rememberField({target}: Event): void {
     if (target instanceof HTMLTextAreaElement) lastField.current = target;
@@ -102,6 +107,11 @@ function Form({table, all, base, first}: Props & {base?: SavedButton; first: Dra
           {words.isPublicAdvice}
         </Note>
         <TextField label={words.name} value={name} onChange={setName} />
+        <ConditionField
+          table={table}
+          value={steps.when ?? {view: "", filters: []}}
+          onChange={(when) => change({when})}
+        />
         <fieldset>
           <legend>{words.changes}</legend>
           <Assignments
@@ -124,6 +134,13 @@ function Form({table, all, base, first}: Props & {base?: SavedButton; first: Dra
             onChange={(wording) => change({wording})}
           />
         )}
+        {listsRows && (
+          <Tick
+            label={words.onlyAdded}
+            value={!!steps.only_added}
+            onChange={(isTicked) => change({only_added: isTicked || undefined})}
+          />
+        )}
         <Exposures sentences={exposures} />
         <Saving template={BUTTONS} {...{table, name, finish, isChanged, base, all}} />
       </div>
@@ -138,10 +155,15 @@ function Form({table, all, base, first}: Props & {base?: SavedButton; first: Dra
   );
 }
 
+function proposeSteps(table: string): Steps {
+  const list = listForButtons.peek();
+  return {...NO_STEPS, when: list?.table === table ? list.when : undefined, only_added: true};
+}
+
 /** Without `id`, the button is new. */
 export function Editor({table, id, all}: Props & {id?: string}): VNode {
   const [base] = useState(all.find((one) => one.id === id));
-  const stored = base ? readSteps(table, base) : NO_STEPS;
+  const stored = base ? readSteps(table, base) : proposeSteps(table);
   const first = useRef<Draft | undefined>(undefined);
   const query = useQuery([], async (signal) =>
     typeof stored === "string"

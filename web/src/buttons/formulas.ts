@@ -7,6 +7,7 @@ import {FileError} from "../import/preview";
 import {labelIn, scopeOfCollection} from "../registers/scope";
 import {memberOf, textOf} from "../state/descriptions";
 import {language, t} from "../texts";
+import "../texts/en_columns";
 import {labelOf, writeToday} from "../texts/format";
 import {type Steps, listAssignments} from "./steps";
 
@@ -28,8 +29,9 @@ function request(
     column: one.column,
     [form]: one.formula,
   }));
+  const outlook = {edits: steps.set.length, adds_to: steps.add.map((one) => one.table)};
   return requestValues(
-    {collection: table, language: language.value, today: writeToday(), keys, formulas},
+    {collection: table, language: language.value, today: writeToday(), keys, formulas, ...outlook},
     signal,
   );
 }
@@ -55,6 +57,10 @@ export async function readFormulas(
     exposures: one.exposures,
   }));
 }
+
+/** Says why a formula has no result. */
+export const describeCause = (cause: string): string =>
+  textOf(memberOf(t.formula.marks, cause)) || t.formula.marks.invalid;
 
 export const labelColumn = (table: string, column: string): string =>
   labelIn(scopeOfCollection(table), [column]);

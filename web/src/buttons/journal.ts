@@ -17,9 +17,12 @@ addEventListener("storage", () => version.value++);
 
 const nameItem = (button: string): string => `button-run:${walletId.value}:${button}`;
 
-export function hasUnfinishedRuns(): boolean {
+/** Returns the ids of their buttons. */
+export function listUnfinishedRuns(): string[] {
   void version.value;
-  return Object.keys(localStorage).some((name) => name.startsWith(nameItem("")));
+  return Object.keys(localStorage)
+    .filter((name) => name.startsWith(nameItem("")))
+    .map((name) => name.slice(nameItem("").length));
 }
 
 export function readRun(button: string): Revisions {

@@ -6,11 +6,14 @@ import {useUsable} from "../documents/office_records";
 import {reportFailure} from "../records/failure";
 import {isForeign} from "../records/offers";
 import {TickedButton, type TickedRows} from "../records/ticked";
+import {NEW_DAY} from "../registers/derived";
 import {hasDocuments} from "../state/documents";
+import {collections} from "../state/network";
 import {useQuery} from "../state/query";
 import {t} from "../texts";
 import {Button, Note} from "../ui/basics";
-import {forgetRecords, hasUnfinishedRuns, readRun} from "./journal";
+import {applyCondition} from "./condition";
+import {forgetRecords, listUnfinishedRuns, readRun} from "./journal";
 import {findCalls} from "./rights";
 import {BUTTONS, type UsableButton, readSteps} from "./store";
 import {loadButtonTexts} from "./texts";
@@ -33,14 +36,30 @@ const press = (button: UsableButton, keys: string[], onDone?: OnDone): Promise<v
     .then(([{showRunSheet}]) => showRunSheet(button, keys, onDone))
     .catch(reportFailure(button.name));
 
+/** A button whose condition is lost stays, because it says so when it is pressed. */
+function RecordButton({button, id}: {button: UsableButton; id: string}): VNode | null {
+  const {when} = button.steps;
+  const {data: isMet = !when} = useQuery(
+    when ? [...collections.value, NEW_DAY] : [],
+    async (signal) => {
+      const verdicts = when && (await applyCondition(button.table, when, [id], signal));
+      return !verdicts || verdicts.get(id) === "met";
+    },
+    [when, id],
+  );
+  return isMet ? (
+    <Button onClick={() => press(button, [id])}>
+      <bdi>{button.name}</bdi>
+    </Button>
+  ) : null;
+}
+
 export function RecordButtons({collection, row}: {collection: string; row: Row<unknown>}): VNode {
   const offered = useOffered(collection, !isForeign({collection, key: row.key, stored: row.value}));
   return (
     <>
       {offered.map((button) => (
-        <Button key={button.id} onClick={() => press(button, [row.key])}>
-          <bdi>{button.name}</bdi>
-        </Button>
+        <RecordButton key={`${button.id} ${row.key}`} button={button} id={row.key} />
       ))}
     </>
   );
@@ -85,7 +104,7 @@ export const UnfinishedRuns = ({
   onDone: OnDone;
 }): VNode => (
   <>
-    {useOffered(collection, hasUnfinishedRuns()).map((button) => (
+    {useOffered(collection, listUnfinishedRuns().length > 0).map((button) => (
       <UnfinishedRun key={button.id} {...{button, onDone}} />
     ))}
   </>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Works out what a button would do to each record.  The user sees the plan, and exactly its actions
 // are sent.
-import type {DesignValue} from "jotchain/api";
+import type {DesignRecordValues} from "jotchain/api";
 import {READERS, isRestricted} from "jotchain/schema";
-import type {Action, LedgerFunction} from "jotchain/types";
+import type {Action, LedgerFunction, RecordName} from "jotchain/types";
 import {checkFirst} from "../bulk/check";
 import {poll} from "../bulk/sender";
 import {readSeqUnlessPending} from "../bulk/transactions";
@@ -15,24 +15,30 @@ import {isSame} from "../records/differences";
 import {listFirstStates} from "../registers/rights";
 import {showKey} from "../registers/titles";
 import {ACTIONS_MAX} from "../state/batch";
-import {memberOf, textOf} from "../state/descriptions";
+import {memberOf} from "../state/descriptions";
 import {checkIdentifiers} from "../state/identifiers";
 import {listChangeLog} from "../state/records";
 import {walletId} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_columns";
 import {findTypedKey, isEntered} from "./columns";
+import {applyCondition} from "./condition";
 import {describeExposures} from "./exposures";
-import {computeValues, labelColumn} from "./formulas";
+import {computeValues, describeCause, labelColumn} from "./formulas";
 import {readRun} from "./journal";
+import {type LastRow, readLastRows} from "./last_rows";
 import {findChanged} from "./progress";
 import {type Assignment, listAssignments} from "./steps";
 import type {UsableButton} from "./store";
+import {extendTitles} from "./titles";
 
 /** The values by column.  An empty cell is undefined. */
 type Cells = Map<string, unknown>;
 /** `added` has the new record of each addition, without what the page sets. */
-export type Planned = TitledRecord & {edits: Cells; added: Cells[]};
+export type Planned = TitledRecord & {
+  edits: Cells;
+  added: Cells[];
+  derived: DesignRecordValues["derived"];
+};
 export type LeftOut = {key: string; title: string; why: string};
 export type Plan = {
   planned: Planned[];
@@ -42,6 +48,9 @@ export type Plan = {
   /** The first new key of each table whose series the user must confirm. */
   guessedKeys: string[];
   exposures: string[];
+  /** For each addition, by the key of the record. */
+  lastRows: Map<string, LastRow>[];
+  titles: Map<string, string>;
 };
 /** `calls` has the versions of the functions that the user sees, as `findCalls` returns them. */
 export type Job = UsableButton & {keys: string[]; calls: LedgerFunction[]};
@@ -67,19 +76,17 @@ export function makeActions({steps, calls}: Job, planned: Planned): Action[] {
 function fillCells(
   {table, steps}: Job,
   record: TitledRecord,
-  results: DesignValue[],
+  {values: results, derived}: Pick<DesignRecordValues, "values" | "derived">,
 ): Planned | string {
   const missing = results.findIndex(({cause}) => cause);
   if (missing >= 0) {
-    const {marks} = t.formula;
     const filled = listAssignments(table, steps)[missing];
-    const mark = textOf(memberOf(marks, results[missing].cause!)) || marks.invalid;
-    return `${labelColumn(filled.table, filled.column)}: ${mark}`;
+    return `${labelColumn(filled.table, filled.column)}: ${describeCause(results[missing].cause!)}`;
   }
   const rest = [...results];
   const take = (set: Assignment[]): Cells =>
     new Map(set.map(({column}) => [column, rest.shift()!.value ?? undefined]));
-  return {...record, edits: take(steps.set), added: steps.add.map(({set}) => take(set))};
+  return {...record, edits: take(steps.set), added: steps.add.map(({set}) => take(set)), derived};
 }
 
 type Keys = {give: (all: Planned[]) => void; guessed: string[]};
@@ -110,6 +117,26 @@ async function prepareKeys({steps, keys}: Job, signal: AbortSignal): Promise<Key
   };
 }
 
+/** Returns those of the journal's records that the run has changed, each with its new rows. */
+export function readProgress(
+  {id, table, steps}: Job,
+  keys: string[],
+  signal: AbortSignal,
+): Promise<Map<string, RecordName[]>> {
+  const run = readRun(id);
+  const collection = [...new Set([table, ...steps.add.map((one) => one.table)])];
+  return findChanged(
+    {
+      table,
+      steps,
+      wallet: walletId.value!,
+      seen: new Map(keys.map((key) => [key, run.get(key)!])),
+      isEntered: (column) => isEntered(table, column),
+    },
+    (after) => listChangeLog({collection, after, private: false, limit: 500, signal}),
+  );
+}
+
 class Planner {
   #leftOut = new Map<string, LeftOut>();
   #exposures: string[] = [];
@@ -123,9 +150,11 @@ class Planner {
   async plan(): Promise<Plan> {
     const {job, signal} = this;
     await poll(signal, readSeqUnlessPending); // They can be those of an interrupted run.
-    const records = await readTitledRecords(job.table, {key: job.keys, signal});
+    const read = await readTitledRecords(job.table, {key: job.keys, signal});
+    const records = await extendTitles(job.table, read, signal);
     const {open, done} = await this.#sortByJournal(records);
-    const [computed, newKeys] = await Promise.all([this.#compute(open), prepareKeys(job, signal)]);
+    const due = await this.#applyCondition(open);
+    const [computed, newKeys] = await Promise.all([this.#compute(due), prepareKeys(job, signal)]);
     newKeys.give(computed);
     const planned = await this.#check(computed);
     newKeys.give(planned); // A refused record leaves no gap.
@@ -133,36 +162,44 @@ class Planner {
     for (const key of job.keys.filter((one) => !existing.has(one)))
       this.#leaveOut({key, title: showKey(job.table, key)}, t.forms.deletedMeanwhile);
     const leftOut = job.keys.flatMap((key) => this.#leftOut.get(key) ?? []);
+    const keys = planned.map(({key}) => key);
     return {
       planned,
       done,
       leftOut,
       guessedKeys: planned.length > 0 ? newKeys.guessed : [],
       exposures: this.#exposures,
+      lastRows: await Promise.all(job.steps.add.map((one) => readLastRows(one, keys, signal))),
+      titles: new Map(records.map(({key, title}) => [key, title])),
     };
   }
 
   /** A record that has changed in another way is left out, because a colleague may have renewed it. */
   async #sortByJournal(records: TitledRecord[]): Promise<{open: TitledRecord[]; done: string[]}> {
-    const {id, table, steps} = this.job;
-    const run = readRun(id);
+    const run = readRun(this.job.id);
     const isOpen = ({key, stored}: TitledRecord): boolean =>
       !run.has(key) || run.get(key) === revisionOf(stored);
     const later = records.filter((one) => !isOpen(one));
-    const collection = [...new Set([table, ...steps.add.map((one) => one.table)])];
-    const done = await findChanged(
-      {
-        table,
-        steps,
-        wallet: walletId.value!,
-        seen: new Map(later.map(({key}) => [key, run.get(key)!])),
-        isEntered: (column) => isEntered(table, column),
-      },
-      (after) =>
-        listChangeLog({collection, after, private: false, limit: 500, signal: this.signal}),
+    const done = await readProgress(
+      this.job,
+      later.map(({key}) => key),
+      this.signal,
     );
     for (const one of later) if (!done.has(one.key)) this.#leaveOut(one, t.buttons.overtaken);
-    return {open: records.filter(isOpen), done: [...done]};
+    return {open: records.filter(isOpen), done: [...done.keys()]};
+  }
+
+  /** The update names the revision that was read before, so a later change cannot slip through. */
+  async #applyCondition(records: TitledRecord[]): Promise<TitledRecord[]> {
+    const {table, steps} = this.job;
+    if (!steps.when) return records;
+    const keys = records.map(({key}) => key);
+    const verdicts = await applyCondition(table, steps.when, keys, this.signal);
+    if (!verdicts) throw new Error(t.buttons.condition.isLost);
+    return records.flatMap((record) => {
+      const verdict = verdicts.get(record.key)!;
+      return verdict === "met" ? record : this.#leaveOut(record, t.buttons.condition[verdict]);
+    });
   }
 
   async #compute(records: TitledRecord[]): Promise<Planned[]> {
@@ -176,7 +213,7 @@ class Planner {
         results?.revision === revisionOf(record.stored) ||
         listAssignments(table, steps).length === 0;
       const filled = isCurrent
-        ? fillCells(this.job, record, results?.values ?? [])
+        ? fillCells(this.job, record, results ?? {values: []})
         : t.buttons.changedWhileRead;
       return typeof filled === "string" ? this.#leaveOut(record, filled) : filled;
     });

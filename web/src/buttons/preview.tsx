@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// Shows the plan of a run: the old and the new values, the new records, and what is left out.
+// Shows the plan of a run: the old and the new values, the new records with the ones before
+// them, and what is left out.
+import type {DesignValue} from "jotchain/api";
 import type {VNode} from "preact";
 import {ValueOrEmpty, isSame} from "../records/differences";
 import {type Member, findMember, listMembers} from "../registers/members";
@@ -7,26 +9,46 @@ import {scopeOfCollection} from "../registers/scope";
 import {memberOf} from "../state/descriptions";
 import {singularOf} from "../state/labels";
 import {t} from "../texts";
-import type {Job, LeftOut, Planned} from "./plan";
+import {listAllMembers} from "./condition";
+import {describeCause} from "./formulas";
+import type {LastRow} from "./last_rows";
+import type {Job, LeftOut, Plan, Planned} from "./plan";
 
 const describeColumn = (table: string, column: string): Member =>
   findMember(listMembers(table), scopeOfCollection(table), [column]);
 
+const Replacement = ({before, after}: {before: VNode; after: VNode}): VNode => (
+  <>
+    <del>{before}</del>
+    {" → "}
+    <ins>{after}</ins>
+  </>
+);
+
 function Edit({member, planned}: {member: Member; planned: Planned}): VNode {
   const [before, after] = [memberOf(planned.shown, member.name), planned.edits.get(member.name)];
   if (isSame(before, after)) return <ValueOrEmpty member={member} value={after} />;
-  return (
-    <>
-      <del>
-        <ValueOrEmpty member={member} value={before} />
-      </del>
-      {" → "}
-      <ins>
-        <ValueOrEmpty member={member} value={after} />
-      </ins>
-    </>
-  );
+  const show = (value: unknown): VNode => <ValueOrEmpty {...{member, value}} />;
+  return <Replacement before={show(before)} after={show(after)} />;
 }
+
+function DerivedEdit({member, planned}: {member: Member; planned: Planned}): VNode | null {
+  const change = planned.derived?.[member.name];
+  const show = ({value, cause}: DesignValue): VNode =>
+    cause ? (
+      <i>{describeCause(cause)}</i>
+    ) : (
+      <ValueOrEmpty member={member} value={value ?? undefined} />
+    );
+  return change ? <Replacement before={show(change.before)} after={show(change.after)} /> : null;
+}
+
+const NewestRow = ({row}: {row?: LastRow}): VNode | null =>
+  row ? (
+    <div class="under">
+      {t.buttons.newest} <bdi>{row.title}</bdi>, {row.label ?? t.buttons.savedOn} {row.day}
+    </div>
+  ) : null;
 
 const NewRecord = ({members, cells}: {members: Member[]; cells: Map<string, unknown>}): VNode => (
   <>
@@ -41,7 +63,11 @@ const NewRecord = ({members, cells}: {members: Member[]; cells: Map<string, unkn
   </>
 );
 
-export function Changes({job: {table, steps}, all}: {job: Job; all: Planned[]}): VNode {
+export function Changes({job: {table, steps}, plan}: {job: Job; plan: Plan}): VNode {
+  const all = plan.planned;
+  const derived = listAllMembers(table).filter(({name}) =>
+    all.some((one) => one.derived && Object.hasOwn(one.derived, name)),
+  );
   const edited = steps.set.map(({column}) => describeColumn(table, column));
   const linked = steps.add.map((one) => listMembers(one.table));
   return (
@@ -50,7 +76,7 @@ export function Changes({job: {table, steps}, all}: {job: Job; all: Planned[]}):
         <thead>
           <tr>
             <th>{singularOf(table)}</th>
-            {edited.map(({label}) => (
+            {[...edited, ...derived].map(({label}) => (
               <th>{label}</th>
             ))}
             {steps.add.map((one) => (
@@ -69,9 +95,15 @@ export function Changes({job: {table, steps}, all}: {job: Job; all: Planned[]}):
                   <Edit {...{member, planned}} />
                 </td>
               ))}
+              {derived.map((member) => (
+                <td>
+                  <DerivedEdit {...{member, planned}} />
+                </td>
+              ))}
               {linked.map((members, at) => (
                 <td>
                   <NewRecord members={members} cells={planned.added[at]} />
+                  <NewestRow row={plan.lastRows[at].get(planned.key)} />
                 </td>
               ))}
             </tr>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// Finds the records that an interrupted run has changed.  A higher revision alone proves nothing,
+// Finds the records that a run has changed.  A higher revision alone proves nothing,
 // because a correction raises it too.
-import type {LoggedChange} from "jotchain/types";
+import type {LoggedChange, RecordName} from "jotchain/types";
 import {memberOf} from "../state/descriptions";
 import type {Steps} from "./steps";
 
@@ -16,27 +16,32 @@ export type Run = {
   isEntered: (column: string) => boolean;
 };
 
-function isByButton(change: LoggedChange, log: LoggedChange[], run: Run): boolean {
+/** Returns the rows that were added with the change, or nothing if the button has not made it. */
+function findAdded(change: LoggedChange, log: LoggedChange[], run: Run): RecordName[] | undefined {
   const {set, add} = run.steps;
-  if (change.wallet !== run.wallet) return false;
-  if (add.length === 0)
-    return change.changed
-      .filter((name) => run.isEntered(name))
-      .every((name) => set.some(({column}) => column === name));
+  if (change.wallet !== run.wallet) return undefined;
+  if (add.length === 0) {
+    const entered = change.changed.filter((name) => run.isEntered(name));
+    return entered.every((name) => set.some(({column}) => column === name)) ? [] : undefined;
+  }
   const others = log.filter(({transaction}) => transaction === change.transaction);
-  return add.every(({table, reference}) =>
-    others.some(
+  const added = add.map(({table, reference}) =>
+    others.filter(
       ({collection, before, after}) =>
         collection === table && !before && memberOf(after, reference) === change.key,
     ),
   );
+  return added.every((rows) => rows.length > 0) ? added.flat() : undefined;
 }
 
-/** `readPage` reads the change log of the table and of the linked tables, the newest first. */
+/**
+ * Returns the added rows by the key of each changed record.
+ * `readPage` reads the change log of the table and of the linked tables, the newest first.
+ */
 export async function findChanged(
   run: Run,
   readPage: (after?: string) => Promise<Page>,
-): Promise<Set<string>> {
+): Promise<Map<string, RecordName[]>> {
   const log: LoggedChange[] = [];
   const followers = new Map<string, LoggedChange>();
   // A page can end inside a transaction.
@@ -56,7 +61,10 @@ export async function findChanged(
     if (!next) break;
     after = next;
   }
-  return new Set(
-    [...followers.values()].filter((change) => isByButton(change, log, run)).map(({key}) => key),
+  return new Map(
+    [...followers].flatMap(([key, change]) => {
+      const added = findAdded(change, log, run);
+      return added ? [[key, added]] : [];
+    }),
   );
 }

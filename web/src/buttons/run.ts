@@ -6,12 +6,12 @@ import {awaitRefusals, saveEach} from "../bulk/save_each";
 import {type Issuer, prepareIssuer} from "../certificates/issue_ticked";
 import {type SavedWording, findWording} from "../documents/store";
 import {revisionOf} from "../forms/revisions";
-import {showKey} from "../registers/titles";
 import type {Description} from "../state/changes";
+import type {ListedRows} from "../state/documents";
 import {linkToList, linkToRecord} from "../state/router";
 import {t} from "../texts";
 import {noteRecords} from "./journal";
-import {type Job, type LeftOut, type Planned, makeActions} from "./plan";
+import {type Job, type LeftOut, type Planned, makeActions, readProgress} from "./plan";
 
 /** The steps after the changes.  `obstacles` say why the user cannot take one of them. */
 export type FurtherSteps = {issuer?: Issuer; wording?: SavedWording; obstacles: string[]};
@@ -57,8 +57,21 @@ export async function saveChanges(
   );
 }
 
+/** Returns the rows that the run has added, if its letters list only those. */
+export async function readAddedRows(
+  job: Job,
+  changed: string[],
+  signal: AbortSignal,
+): Promise<ListedRows | undefined> {
+  if (!job.steps.only_added) return undefined;
+  const added = [...(await readProgress(job, changed, signal)).values()].flat();
+  const listKeys = (table: string): string[] =>
+    added.filter(({collection}) => collection === table).map(({key}) => key);
+  return Object.fromEntries(job.steps.add.map(({table}) => [table, listKeys(table)]));
+}
+
 export async function issueCertificates(
-  {table}: Job,
+  titles: Map<string, string>,
   {issue}: Issuer,
   keys: string[],
   monitor: Monitor,
@@ -67,7 +80,7 @@ export async function issueCertificates(
   const {count, unfit, unsaved} = await issue(keys, monitor, signal);
   const refused = [...unsaved, ...unfit].map(({record, why}) => ({
     key: record,
-    title: showKey(table, record),
+    title: titles.get(record)!,
     why,
   }));
   return {count, refused, isComplete: unsaved.length === 0};

@@ -9,7 +9,7 @@ import {ReaderFields, findObstacle} from "../forms/readers";
 import {Reason, ReasonField} from "../forms/reason";
 import {warnOfFormerReaders} from "../forms/revisions";
 import {listGivenSignOffs} from "../records/offers";
-import {openDocuments} from "../state/documents";
+import {type ListedRows, openDocuments} from "../state/documents";
 import {describeError} from "../state/errors";
 import {type Query, useQuery} from "../state/query";
 import {t} from "../texts";
@@ -27,6 +27,7 @@ import {
   type Issued,
   issueCertificates,
   prepareFurtherSteps,
+  readAddedRows,
   saveChanges,
 } from "./run";
 import type {UsableButton} from "./store";
@@ -35,7 +36,7 @@ import type {UsableButton} from "./store";
 const RECORDS_MAX = 1000;
 
 type FullPlan = Plan & FurtherSteps;
-type Result = {plan: FullPlan; changed: string[]; issued?: Issued};
+type Result = {plan: FullPlan; changed: string[]; rows?: ListedRows; issued?: Issued};
 
 /** Unlike other queries, it keeps its answer, so that nothing changes just before the user signs. */
 function usePlan(job: Job, reason: Reason, attempt: number): Query<FullPlan> {
@@ -74,7 +75,7 @@ function Preview({job, plan, reason}: {job: Job; plan: FullPlan; reason: Reason}
       {planned.length > 0 && (
         <section>
           <h2>{words.willChange(planned.length)}</h2>
-          <Changes job={job} all={planned} />
+          <Changes job={job} plan={plan} />
         </section>
       )}
       {planned.length + done.length > 0 && (
@@ -94,7 +95,7 @@ function Preview({job, plan, reason}: {job: Job; plan: FullPlan; reason: Reason}
   );
 }
 
-function ResultSheet({job, plan, changed, issued}: Result & {job: Job}): VNode {
+function ResultSheet({job, plan, changed, rows, issued}: Result & {job: Job}): VNode {
   const words = t.buttons;
   const {wording, leftOut} = plan;
   const isWhole = leftOut.length === 0 && !issued?.refused.length;
@@ -102,7 +103,7 @@ function ResultSheet({job, plan, changed, issued}: Result & {job: Job}): VNode {
     <Sheet
       title={job.name}
       action={wording && words.openLetters}
-      onSubmit={() => wording && openDocuments(job.table, changed, wording.id)}
+      onSubmit={() => wording && openDocuments(job.table, changed, wording.id, rows)}
     >
       <div class="button-run" role="status">
         <Note kind={isWhole ? "good" : "warn"} title={words.changed(changed.length)}>
@@ -146,20 +147,27 @@ function RunSheet({job, isWider, onDone}: Props): VNode {
     if (unsaved.length > 0) throw new Error(`${unsaved[0].title}: ${unsaved[0].why}`);
     const leftOut = new Set(plan.leftOut.map(({key}) => key));
     const changed = job.keys.filter((key) => !leftOut.has(key));
+    const rows = await readAddedRows(job, changed, closing.signal);
     closing.signal.throwIfAborted();
-    if (!plan.issuer) return {plan, changed};
+    if (!plan.issuer) return {plan, changed, rows};
     setPhase("issuing");
-    const issued = await issueCertificates(job, plan.issuer, changed, monitor, closing.signal);
+    const issued = await issueCertificates(
+      plan.titles,
+      plan.issuer,
+      changed,
+      monitor,
+      closing.signal,
+    );
     closing.signal.throwIfAborted();
-    return {plan, changed, issued};
+    return {plan, changed, rows, issued};
   }
 
   function finish(result: Result): void {
-    const {plan, changed, issued} = result;
+    const {plan, changed, rows, issued} = result;
     if (issued?.isComplete !== false) forgetRecords(job.id, job.keys);
     onDone?.(plan.leftOut.map(({key}) => key));
     if (plan.wording && plan.leftOut.length === 0 && !issued?.refused.length)
-      openDocuments(job.table, changed, plan.wording.id);
+      openDocuments(job.table, changed, plan.wording.id, rows);
     else showDialog(<ResultSheet job={job} {...result} />);
   }
 

@@ -2,12 +2,23 @@
 // The stored form of a button, which docs/BEHAVIOUR.md defines.  A program can store any text, so
 // the parser refuses everything that it does not know.
 import {isObject} from "jotchain/encoding";
+import type {Filter} from "../state/list_views";
 
 export type Assignment = {column: string; formula: string};
 /** `reference` is the column of `table` that refers to the record of the button. */
 export type Addition = {table: string; reference: string; set: Assignment[]};
-/** `wording` is the id of one, or is empty. */
-export type Steps = {set: Assignment[]; add: Addition[]; certificate: boolean; wording: string};
+/** `view` names one of the register, or is empty. */
+export type Condition = {view: string; filters: Filter[]};
+export type Steps = {
+  set: Assignment[];
+  add: Addition[];
+  certificate: boolean;
+  /** The id of one, or an empty text. */
+  wording: string;
+  // A button has these two only if it needs them, because release 0.7.0 then refuses it.
+  when?: Condition;
+  only_added?: true;
+};
 export type Fault = "unreadable" | "tooLong" | "noChange";
 
 export const FORMULAS_MAX = 64;
@@ -20,11 +31,37 @@ export const NO_STEPS: Steps = {set: [], add: [], certificate: false, wording: "
 const isName = (value: unknown): boolean => typeof value === "string" && /^\w{1,64}$/.test(value);
 const isText = (value: unknown): boolean => typeof value === "string";
 
-/** Whether the object has exactly these members, and each one passes its test. */
-const hasShape = (value: unknown, tests: Record<string, (member: unknown) => boolean>): boolean =>
+const isSimple = (value: unknown): boolean =>
+  ["string", "number", "boolean"].includes(typeof value);
+
+type Test = (value: unknown) => boolean;
+
+const optional =
+  (test: Test): Test =>
+  (value) =>
+    value === undefined || test(value);
+
+/** Whether the object has no other members, and each one passes its test. */
+const hasShape = (value: unknown, tests: Record<string, Test>): boolean =>
   isObject(value) &&
-  Object.keys(value).length === Object.keys(tests).length &&
+  Object.keys(value).every((name) => Object.hasOwn(tests, name)) &&
   Object.entries(tests).every(([name, test]) => test(value[name]));
+
+const isFilter = (value: unknown): boolean =>
+  hasShape(value, {
+    member: isText,
+    from: optional(isSimple),
+    to: optional(isSimple),
+    oneOf: optional((list) => Array.isArray(list) && list.length > 0 && list.every(isSimple)),
+    refers: optional(isText),
+    isEmpty: optional((isEmpty) => typeof isEmpty === "boolean"),
+  }) && Object.keys(value as object).length > 1;
+
+/** A list takes one filter for each column. */
+const areFilters = (value: unknown): boolean =>
+  Array.isArray(value) &&
+  value.every(isFilter) &&
+  new Set(value.map(({member}) => member)).size === value.length;
 
 const areAssignments = (value: unknown): boolean =>
   Array.isArray(value) &&
@@ -40,6 +77,8 @@ const areSteps = (value: unknown): value is Steps =>
     add: (add) => Array.isArray(add) && add.every(isAddition),
     certificate: (certificate) => typeof certificate === "boolean",
     wording: isText,
+    when: optional((when) => hasShape(when, {view: isText, filters: areFilters})),
+    only_added: optional((only) => only === true),
   });
 
 /** Returns each formula with the table that it fills, in the order of the steps. */

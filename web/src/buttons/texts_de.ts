@@ -31,6 +31,24 @@ const texts: ButtonTexts = {
     isPublicAdvice:
       "Tippen Sie keine persönlichen Daten. Eine private Spalte kann nur eine private Spalte füllen.",
     name: "Name der Schaltfläche",
+    condition: {
+      title: "Sie gilt für",
+      view: "Ansicht",
+      allRecords: "Alle Einträge",
+      removedView: "Eine Ansicht, die entfernt wurde",
+      addFilter: "Filter hinzufügen",
+      isLost:
+        "Die Bedingung dieser Schaltfläche verwendet eine Ansicht oder Spalte, die entfernt wurde oder für Sie verborgen ist.",
+      dropLost: "Diesen Filter entfernen",
+      isPrivate:
+        "Alle Teilnehmenden können die Bedingung lesen, daher darf sie diesen privaten Wert nicht enthalten. Sie kann prüfen, ob eine private Spalte leer ist oder welche Auswahl sie hat.",
+      unmet: "Er erfüllt die Bedingung der Schaltfläche nicht.",
+      undecided:
+        "Ob er die Bedingung erfüllt, ist unbekannt, weil ein Wert verborgen ist oder fehlt.",
+    },
+    onlyAdded: "Der Brief nennt nur die Zeilen, die dieser Durchlauf hinzufügt",
+    newest: "Bisher zuletzt:",
+    savedOn: "gespeichert am",
     changes: "Änderungen am Eintrag",
     setColumn: "Spalte setzen",
     empties: "leer",

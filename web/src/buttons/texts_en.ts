@@ -28,6 +28,24 @@ const texts = {
       "Every participant can read a button, with each text and number in its formulas, and it cannot be erased.",
     isPublicAdvice: "Type no personal data. A private column can fill only a private column.",
     name: "Name of the button",
+    condition: {
+      title: "It applies to",
+      view: "View",
+      allRecords: "All records",
+      removedView: "A view that was removed",
+      addFilter: "Add a filter",
+      isLost:
+        "The condition of this button uses a view or a column that was removed, or that is hidden from you.",
+      dropLost: "Remove that filter",
+      isPrivate:
+        "Every participant can read the condition, so it cannot have this private value. It can test whether a private column is empty, or which choice it has.",
+      unmet: "It does not meet the condition of the button.",
+      undecided:
+        "It is not known whether it meets the condition, because a value is hidden or missing.",
+    },
+    onlyAdded: "The letter lists only the rows that this run adds",
+    newest: "Newest so far:",
+    savedOn: "saved on",
     changes: "Changes of the record",
     setColumn: "Set a column",
     empties: "empty",

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Warns of the forms and the published views that a version switches off, and of the wordings that
-// it leaves without a column.
+// Warns of the forms and the published views that a version switches off, and of the wordings and
+// buttons from which it takes something.
 import type {Register} from "jotchain/api";
 import type {CodedText} from "jotchain/types";
 import type {JSX} from "preact";
@@ -13,7 +13,7 @@ const endsOffer = ({code}: CodedText): boolean =>
   ["view.switched_off", "form.switched_off"].includes(code);
 
 export const switchesOff = (sentence: CodedText): boolean =>
-  endsOffer(sentence) || sentence.code === "wording.loses_column";
+  endsOffer(sentence) || /^(wording|button)\.loses_/.test(sentence.code);
 
 /** Returns the names of the views and forms that the version switches off. */
 export const listEndedOffers = (version?: Compiled): string[] =>

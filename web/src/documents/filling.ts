@@ -2,6 +2,7 @@
 // Finds the content of each field for each record, and lists what is missing.
 import {readCurrentCodes} from "../certificates/current";
 import {alignOf} from "../records/member_value";
+import type {ListedRows} from "../state/documents";
 import {labelOf, writeToday} from "../texts/format";
 import {type Cell, makeGap, writeDate, writeHeading} from "./cells";
 import {labelField, labelPath, resolveLink, resolvePath} from "./fields";
@@ -17,7 +18,7 @@ export type Content = Cell | Table | {kind: "logo" | "qr"; text: string};
 export type Filled = {key: string; contents: Map<string, Content>; problems: string[]};
 
 /** `office` is the one whose logo the documents get. */
-export type Job = {table: string; keys: string[]; office: string};
+export type Job = {table: string; keys: string[]; office: string; only?: ListedRows};
 type FindContent = (key: string) => Content;
 
 const allowEmpty = (cell: Cell, isOptional: boolean): Cell =>
@@ -29,6 +30,14 @@ async function readTable(field: RowsField, job: Job, reading: Reading): Promise<
   if (!link || paths.some((path) => path.length === 0)) return () => makeGap("removed");
   const linked = await readLinkedKeys(link, job.keys, reading.signal);
   if (!(linked instanceof Map)) return () => linked;
+  if (job.only && Object.hasOwn(job.only, field.table)) {
+    const listed = new Set(job.only[field.table]);
+    for (const [key, rows] of linked)
+      linked.set(
+        key,
+        rows.filter((row) => listed.has(row)),
+      );
+  }
   const findCell = await readCells(field.table, [...linked.values()].flat(), paths, reading);
   const columns = paths.map((path, at) => ({
     heading: writeHeading(reading, path.at(-1)!),

@@ -12,11 +12,13 @@ import {loadDocumentTexts} from "./texts";
 
 function DocumentsPage({args: [table, task, id]}: PageProps): VNode {
   const ticked = tickedForDocuments.value;
-  const keys = id === undefined ? ticked?.table === table && ticked.keys : [id];
+  const chosen = id === undefined ? ticked?.table === table && ticked : {table, keys: [id]};
   function showTask(wordings: SavedWording[]): VNode | false {
     if (task === "edit") return <Editor {...{table, id, wordings}} />;
     return (
-      task === "print" && keys && wordings.length > 0 && <PrintPage {...{table, keys, wordings}} />
+      task === "print" &&
+      chosen &&
+      wordings.length > 0 && <PrintPage {...chosen} wordings={wordings} />
     );
   }
   return (

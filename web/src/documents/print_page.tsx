@@ -83,9 +83,9 @@ function Documents({wording, job}: {wording: Wording; job: Job}): VNode {
   return <Loaded query={query}>{(all) => <Papers table={job.table} {...{wording, all}} />}</Loaded>;
 }
 
-type Props = {table: string; keys: string[]; wordings: SavedWording[]};
+type Props = Omit<Job, "office"> & {wordings: SavedWording[]};
 
-export function PrintPage({table, keys, wordings}: Props): VNode {
+export function PrintPage({table, keys, only, wordings}: Props): VNode {
   const words = t.documents;
   const [id, setId] = useState(lastWordings.get(table) ?? wordings[0].id);
   const chosen = wordings.find((one) => one.id === id) ?? wordings[0];
@@ -107,13 +107,18 @@ export function PrintPage({table, keys, wordings}: Props): VNode {
           options={wordings.map((one) => [one.id, one.name])}
           onChange={choose}
         />
+        {only && <p class="hint">{words.onlyAdded}</p>}
       </div>
       {typeof wording === "string" ? (
         <Note kind="bad" title={words.faults[wording]} />
       ) : keys.length > DOCUMENTS_MAX ? (
         <Note kind="bad" title={words.tooMany(formatNumber(DOCUMENTS_MAX))} />
       ) : (
-        <Documents key={version} wording={wording} job={{table, keys, office: chosen.office}} />
+        <Documents
+          key={version}
+          wording={wording}
+          job={{table, keys, only, office: chosen.office}}
+        />
       )}
     </div>
   );

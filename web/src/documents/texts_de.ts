@@ -70,6 +70,7 @@ const texts: DocumentTexts = {
       count === 1 ? "Bei 1 Eintrag fehlt ein Wert." : `Bei ${count} Einträgen fehlen Werte.`,
     printIncomplete: "Auch diese drucken, mit einer Linie für jeden fehlenden Wert",
     print: (count) => (count === 1 ? "1 Dokument drucken" : `${count} Dokumente drucken`),
+    onlyAdded: "Diese Briefe nennen nur die Zeilen, die die Schaltfläche soeben hinzugefügt hat.",
     printAdvice:
       "Für eine Datei wählen Sie „Als PDF speichern“. Behalten Sie A4, Maßstab und Ränder bei. Öffnen Sie in Firefox „Weitere Einstellungen“, und schalten Sie „Kopf- und Fußzeilen drucken“ aus.",
     changesWait:

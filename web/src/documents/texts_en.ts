@@ -65,6 +65,7 @@ const texts = {
     printIncomplete: "Print these too, with a blank line for each missing value",
     print: (count: number): string =>
       count === 1 ? "Print 1 document" : `Print ${count} documents`,
+    onlyAdded: "These letters list only the rows that the button has just added.",
     printAdvice:
       "For a file, choose “Save as PDF”. Keep A4, the scale and the margins. In Firefox, open “More settings” and switch off “Print headers and footers”.",
     changesWait: "Some of your changes are not saved yet, so the documents do not have them.",

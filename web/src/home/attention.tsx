@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the user should do next.
 import {useEffect} from "preact/hooks";
+import {listUnfinishedRuns} from "../buttons/journal";
 import {certificateKinds} from "../state/certificates";
 import {notify} from "../state/events";
 import {
@@ -59,8 +60,12 @@ export function Attention({counts, isQuiet}: {counts: Counts; isQuiet: boolean})
     looksAfterNode() || mayCall(actions.issue)) || mayCall("issue_certificate");
   const certified = useQuery(hasCertificates ? [":check-page", ":final", ":status"] : [], async (signal) => hasCertificates
     ? (await import("../certificates/tasks")).listCertificateTasks(signal) : []);
-  const tasks = [...inbox.value?.listTasks() ?? [], ...listViewTasks(), ...listNetworkTasks(),
-    ...missed.data ?? [], ...certified.data ?? [], ...template.value.useTasks?.(counts) ?? []];
+  const unfinished = listUnfinishedRuns();
+  const runs = useQuery([], async (signal) => unfinished.length > 0
+    ? (await import("../buttons/tasks")).listRunTasks(unfinished, signal) : [], [unfinished]);
+  const tasks = [...runs.data ?? [], ...inbox.value?.listTasks() ?? [], ...listViewTasks(),
+    ...listNetworkTasks(), ...missed.data ?? [], ...certified.data ?? [],
+    ...template.value.useTasks?.(counts) ?? []];
   const isRestored = !!status.value.restore && looksAfterNode();  // it has a list of its own
   if ((isQuiet || isRestored) && tasks.length === 0) return null;
   return <section>

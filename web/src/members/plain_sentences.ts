@@ -79,6 +79,8 @@ const MEANINGS: Record<string, Meaning[]> = {
   "view.published": ["", "columns"],
   "view.published_private": ["columns", "table"],
   "view.some_records": ["table", "expression"],
+  "button.loses_choice": ["column", "table", "value"],
+  "button.loses_column": ["column", "table"],
   "wording.loses_column": ["column", "table"],
 };
 

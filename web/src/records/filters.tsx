@@ -5,7 +5,7 @@ import type {ListOptions} from "jotchain/types";
 import type {VNode} from "preact";
 import {isConcealed} from "../registers/concealed";
 import {isReadable} from "../registers/derived";
-import {type Member, isForPeople} from "../registers/members";
+import {type Member, isForPeople, withInnerReferences} from "../registers/members";
 import {findPathEnd} from "../registers/paths";
 import {type Titles, readTitles, showValue} from "../registers/titles";
 import {itemsOf, textOf} from "../state/descriptions";
@@ -34,6 +34,9 @@ export function listConditions(member: Member): Condition[] {
 /** Whether the user can neither filter nor sort by this column, because it is private. */
 export const isHiddenColumn = (members: Member[], name: unknown): boolean =>
   members.some((one) => one.name === name && one.isPrivate && listConditions(one).length === 0);
+
+export const listFilterable = (members: Member[]): Member[] =>
+  withInnerReferences(members).filter((member) => listConditions(member).length > 0);
 
 export function toWhere(filters: Filter[]): ListOptions["where"] {
   return Object.fromEntries(

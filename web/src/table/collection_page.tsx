@@ -16,7 +16,7 @@ import {
   rememberColumns,
 } from "../records/columns";
 import {FilterSheet} from "../records/filter_sheet";
-import {FilterChips, isHiddenColumn, listConditions, toWhere} from "../records/filters";
+import {FilterChips, isHiddenColumn, listFilterable, toWhere} from "../records/filters";
 import {ReadingNote} from "../records/reading_note";
 import {columnOf} from "../registers/columns";
 import {isConcealed} from "../registers/concealed";
@@ -66,9 +66,6 @@ type Props = {
   own?: OwnView;
 };
 type Change = (part: Partial<View>) => void;
-
-const listFilterable = (members: Member[]): Member[] =>
-  withInnerReferences(members).filter((member) => listConditions(member).length > 0);
 
 /** An address or a new version of the contract can lack what the user has chosen. */
 function makeList(

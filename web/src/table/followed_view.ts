@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // A saved view or a link can be older than a change of the register.
-import {listConditions} from "../records/filters";
+import {listFilterable} from "../records/filters";
 import {columnOf, isReplaced} from "../registers/columns";
-import {type Member, withInnerReferences} from "../registers/members";
+import type {Member} from "../registers/members";
 import type {Filter, View} from "../state/list_views";
 
 /** Returns undefined unless the type of the member clearly has this value. */
@@ -38,7 +38,7 @@ export function followColumns(collection: string, view: View, members: Member[])
   // The list has both members of a column whose type is changing.
   const followPart = (text: string): string =>
     text.replace(/\w+$/, (name) => (isReplaced(collection, name) ? name : follow(name)));
-  const filterable = withInnerReferences(members).filter((one) => listConditions(one).length > 0);
+  const filterable = listFilterable(members);
   const filters = view.filters.map((filter) => {
     if (filter.isErased) return undefined;
     const member = filterable.find(({name}) => name === followPart(filter.member));

@@ -14,11 +14,11 @@ import {StatementButton} from "../records/statement";
 import {stepsOf} from "../records/steps";
 import type {Direction} from "../records/undo_stacks";
 import {describeCollection} from "../state/descriptions";
-import {hasDocuments} from "../state/documents";
+import {hasDocuments, listForButtons} from "../state/documents";
 import {offlineSince} from "../state/events";
 import {hasRole, mayCall} from "../state/network";
 import type {OwnView} from "../state/own_views";
-import {linkTo} from "../state/router";
+import {linkTo, navigate} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_grid";
 import {labelOf} from "../texts/format";
@@ -61,6 +61,11 @@ async function openPublishing({
   });
 }
 
+function openButtons({collection, view, filters}: ShownList): void {
+  listForButtons.value = {table: collection, when: {view: view?.name ?? "", filters}};
+  navigate(linkTo("buttons", collection));
+}
+
 type HeadProps = {list: ShownList; added: ListAdditions; own?: OwnView};
 
 export function HeadButtons({list, added, own}: HeadProps): VNode {
@@ -85,7 +90,7 @@ export function HeadButtons({list, added, own}: HeadProps): VNode {
           </Button>
         )}
         {hasDocuments(collection) && (
-          <Button icon="function" href={linkTo("buttons", collection)}>
+          <Button icon="function" onClick={() => openButtons(list)}>
             {t.navigation.buttons}
           </Button>
         )}

@@ -279,6 +279,12 @@ const texts: NodeSentences = {
     "Diese Version schaltet das Formular $1 aus, bis die Leitung es wieder einschaltet.",
   "view.switched_off":
     "Diese Version schaltet die veröffentlichte Ansicht $1 aus, bis die Leitung sie wieder einschaltet.",
+  "button.loses_column":
+    "Die Spalte $1 von $2 steht in diesen Schaltflächen: $3. Sie laufen erst wieder, wenn Sie sie bearbeiten.",
+  "button.loses_choice":
+    "Die Spalte $1 von $2 bietet $3 nicht mehr an. Diese Schaltflächen verwenden den Wert: $4.",
+  "button.loses_view":
+    "Die Ansicht $1 ist die Bedingung dieser Schaltflächen: $2. Sie laufen erst wieder, wenn Sie sie bearbeiten.",
   "wording.loses_column":
     "Die Spalte $1 von $2 steht in diesen Vorlagen: $3. Deren Dokumente haben eine Lücke, bis Sie das Feld entfernen.",
   "view.order": "Die Reihenfolge der Ansichten ändert sich.",

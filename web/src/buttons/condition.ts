@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+// Finds the records to which a button applies.  The node decides, as it does for a list.
+import type {RegisterView} from "jotchain/api";
+import {toWhere} from "../records/filters";
+import {withDerived} from "../registers/derived";
+import {type Member, listMembers} from "../registers/members";
+import {savedViews} from "../state/descriptions";
+import {FIRST_VIEW, type Filter} from "../state/list_views";
+import {VALUES_ONLY, readRecords} from "../state/records";
+import {followColumns} from "../table/followed_view";
+import type {Condition} from "./steps";
+
+export type Verdict = "met" | "unmet" | "undecided";
+/** `lost` has the filters whose columns were removed, or are hidden from the user. */
+type PresentCondition = {view?: RegisterView; filters: Filter[]; lost: Filter[]};
+
+export const listAllMembers = (table: string): Member[] => withDerived(table, listMembers(table));
+
+export const listTableViews = (table: string): RegisterView[] =>
+  savedViews.value.filter((one) => one.table === table);
+
+export function followCondition(table: string, {view, filters}: Condition): PresentCondition {
+  const [followed, lost] = followColumns(table, {...FIRST_VIEW, filters}, listAllMembers(table));
+  const found = listTableViews(table).find(({name}) => name === view);
+  return {view: found, filters: followed.filters, lost};
+}
+
+/** Returns nothing if a part of the condition is lost, because the rest would admit too many. */
+export async function applyCondition(
+  table: string,
+  condition: Condition,
+  keys: string[],
+  signal: AbortSignal,
+): Promise<Map<string, Verdict> | undefined> {
+  const {view, filters, lost} = followCondition(table, condition);
+  if (lost.length > 0 || (condition.view && !view)) return undefined;
+  const options = {...VALUES_ONLY, view: view?.name, where: toWhere(filters), signal};
+  const met = await readRecords(table, keys, options);
+  const others = keys.filter((key) => !met.has(key));
+  const undecided = await readRecords(table, others, {...options, with_undecided: true});
+  return new Map(
+    keys.map((key) => [key, met.has(key) ? "met" : undecided.has(key) ? "undecided" : "unmet"]),
+  );
+}
