@@ -13,6 +13,7 @@ import {
   setUpButtons,
 } from "./button_steps.js";
 import {setCertificateSite} from "./certificates.js";
+import {chooseInHeading} from "./columns.js";
 import {
   changeSource,
   findDocuments,
@@ -185,11 +186,7 @@ const STEPS = {
   },
 
   async "retiring a choice names the button that uses it"({office}) {
-    await click(office.locator("thead"), "District");
-    await office
-      .locator(":popover-open")
-      .getByRole("button", {name: /choices/i})
-      .click();
+    await chooseInHeading(office, "District", "Edit the choices");
     await office
       .getByLabel(/: North$/)
       .and(office.getByRole("checkbox"))
