@@ -62,7 +62,8 @@ export async function* watchEvents(client, {signal, onState, onPosition, after, 
           enter("open");
           failures = 0;
           const [id, type, data] = ["id", "event", "data"].map((name) => fields.get(name));
-          if (id) onPosition?.(headers["Last-Event-ID"] = id);
+          if (id) headers["Last-Event-ID"] = id;
+          if (id) onPosition?.(id);
           if (type) yield {...parseAnswer(data || "{}"), type, position: id};
         }
       } catch (error) {
