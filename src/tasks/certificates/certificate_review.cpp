@@ -78,16 +78,20 @@ bool CertificateReview::has_valid_rows(const Json& issued) const {
 }
 
 void CertificateReview::review_last_day(const Json& issued, Result& result) const {
-    const auto column = declared_.find_stated_column();
+    const auto& column = declared_.last_day_column();
     const auto record = records_.find({declared_.collection(), text_of(issued, "record")});
     if (column.empty() || record == records_.end()) return;
     const auto& cells = record->second.cells;
     const auto cause = cells.find_cause(column);
     result.lacks_last_day = cause && registers::is_only_unread(*cause);
-    // An erased day may have passed.
-    result.is_outdated =
-        cause ? !result.lacks_last_day
-              : !declared_.agrees_with_day(issued, cells.text(column), reader_.node.clock().now());
+    // An erased day may have passed.  It stays erased when its column becomes public.
+    if (declared_.find_stated_column().empty())
+        result.is_outdated = cause == registers::Cause::erased;
+    else if (cause)
+        result.is_outdated = !result.lacks_last_day;
+    else
+        result.is_outdated =
+            !declared_.agrees_with_day(issued, cells.text(column), reader_.node.clock().now());
 }
 
 // Compares values, not digests: a value that was submitted again has a new digest.  One that is

@@ -66,6 +66,7 @@ class DeclaredCertificate {
     [[nodiscard]] std::string find_stated_column() const {
         return declared_.is_until_stated ? declared_.until : "";
     }
+    [[nodiscard]] const std::string& last_day_column() const { return declared_.until; }
     /// Whether a certificate agrees with the present day in that column, which can be empty.  One
     /// without a last day does so until the day has passed.
     [[nodiscard]] bool agrees_with_day(const base::Json& issued, const std::string& day,
