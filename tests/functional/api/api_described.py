@@ -50,7 +50,6 @@ use_browser_session()
 node.get(f"/v1/applied?id={transaction}")
 post("/v1/batches", {"transactions": [sign(1, COURSE)]})
 post("/v1/dry-run", {"wallet": alice.id, "each": True, "actions": [json.loads(course(2)), COURSE, {"action": "none"}]})
-assert call(node, "/v1/identifiers/courses", body={"column": "id", "count": 1})[0] == 200
 post("/v1/protocol-check", {"actions": [{"action": "set_params", "after": 64, "changes": {"miner_spacing": 2}}]})
 join_code = post("/v1/join-requests", Wallet("bob").wallet_token(aud=node.network))["code"]
 whole = post("/v1/organisation-requests", {
@@ -92,6 +91,7 @@ node.cli("submit", "create_ping", "id=S001")
 node.cli("organisation", "create", "alpha", "--name", "Alpha", "--role", "reads_students")
 assert post("/v1/rights/acceptances", {"contract": "ping", "version": 1, "accepted": True}, node.api_key())["by"]
 register_papers(node)
+assert call(node, "/v1/identifiers/papers", body={"column": "id", "count": 1})[0] == 200
 scan = upload(node, b"a scan")
 attach(node, "first", scans=[scan])
 node.get("/v1/files?size=1", signed_in=True)

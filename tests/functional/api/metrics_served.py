@@ -85,6 +85,10 @@ assert call(node, "/published/students/all", other, {})[0] == call(node, "/publi
 for_strangers = {(method, "/published/{table}/{view}") for method in ("GET", "POST")}
 for_strangers.add(("GET", "/published/{table}/{view}/{picture}"))
 assert fetch(published + "/1", headers={"Authorization": f"Bearer {other}"}) == fetch(published + "/1")
+for path in "/check", "/check/{file}", "/.well-known/jwt-vc-issuer/check":
+    for_strangers.add(("GET", path))
+    url = node.api + path.replace("{file}", "site.json")
+    assert fetch(url, headers={"Authorization": f"Bearer {other}"}) == fetch(url)
 for method, path in api_description().operations.keys() - {("GET", "/metrics")} - for_strangers:
     def answer():
         status = call(node, re.sub(r"\{\w+\}", "1", path), other, {} if method == "POST" else None)[0]
