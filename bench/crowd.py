@@ -18,7 +18,7 @@ from browser.traffic import OWN_COURSE, Recorder, record_clerk, record_student
 from caddy import run_shipped_caddy
 from campus import COURSES, Campus, QuickKey
 from harness import FOLDER, wait_for
-from usual_register import restart
+from usual_register import restart  # type: ignore[attr-defined]  # mypy finds the one of this folder
 
 HERE = pathlib.Path(__file__).resolve().parent
 RECORDED_STUDENTS = 5  # they have enrolled during the recording
@@ -50,7 +50,8 @@ def measure(options: argparse.Namespace) -> dict[str, float | None]:
                 "rate": options.rate, "seconds": options.seconds, "idleSeconds": options.idle_seconds}
         replayed = subprocess.check_output(["node", HERE / "crowd_tool/replay.js"], input=json.dumps(plan), text=True,
                                            env=os.environ | {"NODE_EXTRA_CA_CERTS": str(authority)})
-    return figures | json.loads(replayed)
+    figures |= json.loads(replayed)
+    return figures
 
 
 def main() -> None:

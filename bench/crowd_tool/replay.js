@@ -105,7 +105,7 @@ figures["sign-ins, s"] = readSeconds() - signInStart;
 
 const times = await runPhase("enrolments", plan.rate * plan.seconds, plan.rate, visitCourse);
 figures["enrolments within a second, %"] = (100 * times.filter((one) => one <= 1).length) / times.length;
-const sorted = times.toSorted((a, b) => a - b);
+const sorted = [...times].sort((a, b) => a - b);
 figures["enrolments, median, s"] = sorted[Math.floor(sorted.length / 2)];
 figures["enrolments, 99th percentile, s"] = sorted[Math.floor(0.99 * sorted.length)];
 figures["memory before the overload, MiB"] = readMemory();

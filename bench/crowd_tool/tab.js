@@ -15,7 +15,7 @@ import {Wallet} from "../../clients/js/src/wallet.js";
 const TOGETHER_SECONDS = 0.008;
 const PAUSE_SECONDS = 0.3;
 /** It differs from the address of the proxy. */
-const CAMPUS = "127.0.0.2";
+const CAMPUS = {family: 4, localAddress: "127.0.0.2"};
 const TIMEOUT_MS = 15_000;
 /** The library makes these itself, because they depend on earlier answers. */
 const SIGNED = /^\/v1\/(login|tokens|functions\/|transactions\/)/;
@@ -46,7 +46,7 @@ export class Tab {
   constructor(plan, person) {
     this.plan = plan;
     this.person = person;
-    this.session = connect(plan.origin, {family: 4, localAddress: CAMPUS}).on("error", () => {});
+    this.session = connect(plan.origin, /** @type {object} */ (CAMPUS)).on("error", () => {});
     this.client = new Client(plan.origin, {
       retrySeconds: TIMEOUT_MS / 1000,
       fetch: async (url, {method = "GET", headers, body} = {}) => {

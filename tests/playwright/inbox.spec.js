@@ -72,11 +72,15 @@ async function checkCatchingUp(page, node) {
     json.private.is_current = isCurrent;
     await route.fulfill({json});
   });
+  // The page reads the status again when the node reports a change, such as that of its rights.
+  const {wallet} = await node.get("/v1/status");
+  await node.cli("roles", wallet, "--give", "reads_others");
   await page.goto(`${node.url}/#home`);
   await expect(page.locator(".todo")).toContainText("has not caught up");
   await openInbox(page);
   await expect(page.locator("main .note")).toContainText("has not caught up");
   isCurrent = true;
+  await node.cli("roles", wallet, "--take", "reads_others");
   await expect(page.locator("tbody")).toContainText("Lea Holm");
   await page.unrouteAll({behavior: "wait"});
 }

@@ -94,7 +94,7 @@ TEST_F(RollCallTest, a_witness_whose_last_vote_is_above_the_chain_reports_that_i
         start();
         return own_notes.back().facts.voting;
     };
-    EXPECT_EQ(report(kNeverVoted), SiteVoting::yes);
+    EXPECT_EQ(report(VoteMemory{}), SiteVoting::yes);
     EXPECT_EQ(report({{0}, {40}}), SiteVoting::waits);
 }
 

@@ -121,7 +121,8 @@ TEST_F(BillingLetters, a_removed_column_choice_or_view_names_the_buttons_that_us
     admin.register_source(std::string{templates::find_built_in("buttons")->sources.front().text});
     add_button("Send",
                R"json({"set":[{"column":"state","formula":"\"sent\""}],"add":[{"table":"items",
-        "reference":"bill","set":[{"column":"amount","formula":"if(exists(payer.town), count(items by bill where exists(what)), 0)"}]}],
+        "reference":"bill","set":[{"column":"amount","formula":
+            "if(exists(payer.town), count(items by bill where exists(what)), 0)"}]}],
         "when":{"view":"Due","filters":[{"member":"kind","oneOf":["urgent"]}]}})json");
     add_button("Broken", R"({"set":[{"column":7,"formula":"(("}],"add":3,"when":[]})");
     EXPECT_EQ(warn_of_buttons({{"town?: private string(1..99)", "removed town"}}),

@@ -72,7 +72,7 @@ class ReferenceColumn {
         const auto chosen = columns_.find_chosen_meaning(field_.path);
         const auto& name = chosen.empty() ? columns_.header()[index_] : chosen;
         const auto& reference = columns_.fields().description().table().column(field_.short_path());
-        if (chosen == kKeyMeaning) return chosen;
+        if (chosen == kKeyMeaning) return std::string{kKeyMeaning};
         for (const auto& column : target_.columns) {
             if (!names_column(column, name) || (chosen.empty() && names_column(reference, name)))
                 continue;
