@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a clerk does with buttons, on a page of Playwright.  Tables have their names in the source.
+import {expect} from "@playwright/test";
 import {goTo} from "./document_steps.js";
 
 export const click = (within, name) => within.getByRole("button", {name, exact: true}).click();
@@ -18,6 +19,7 @@ async function fillFormulas(page, group, formulas) {
     if ((await field.count()) === 0) {
       await click(group, "Set a column");
       await click(page.locator(":popover-open"), label);
+      await expect(field).toBeFocused();
     }
     await field.fill(formula);
   }

@@ -173,7 +173,7 @@ const STEPS = {
     await addFilter("Bond", () => dialog.getByLabel("From").fill("7.50"));
     await addFilter("District", () => dialog.getByLabel("North").check());
     await click(office, "Save");
-    await expect(office.locator("main")).toContainText("it cannot have this private value");
+    await expect(office.locator("main")).toContainText("cannot name a private value of Bond");
     await office.getByRole("button", {name: /^Remove.*Bond/}).click();
     await saveButton(office);
     await node.cli("submit", '{"action":"erase_holder","id":"H006","erased":["district"]}');
@@ -182,6 +182,10 @@ const STEPS = {
     await click(office.locator(".bulk"), "Note");
     await expect(findChanges(office)).toHaveText([/H003/]);
     await expect(dialog.locator(".reasons")).toHaveText(/H004.*not meet.*H006.*not known whether/);
+    await changeSource(node, "ended?: private date;", "ended?: private date; room?: int;");
+    await expect(office.locator("thead", {hasText: "Room"})).toBeAttached();
+    await confirmButton(office, "Note");
+    await expect(dialog).toContainText("Nothing was saved, because the register has changed.");
     await click(dialog, "Cancel");
   },
 
@@ -191,7 +195,9 @@ const STEPS = {
       .getByLabel(/: North$/)
       .and(office.getByRole("checkbox"))
       .uncheck();
-    await expect(office.getByRole("dialog")).toContainText(/no longer offers .North., .*Note/);
+    await expect(office.getByRole("dialog")).toContainText(
+      /no longer offers North, which these buttons use: .Note./,
+    );
     await click(office.getByRole("dialog"), "Cancel");
   },
 

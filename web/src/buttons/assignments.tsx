@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The fields in which the user gives columns their formulas.
 import type {VNode} from "preact";
+import {useLayoutEffect, useRef} from "preact/hooks";
 import type {TypedColumn} from "../designer/columns";
 import {t} from "../texts";
 import {Button} from "../ui/basics";
@@ -24,6 +25,16 @@ export function Assignments({table, columns, set, faults, onChange}: Props): VNo
   const unused = columns.filter(({name}) => !set.some(({column}) => column === name));
   const write = (own: Assignment, formula: string): void =>
     onChange(set.map((one) => (one === own ? {column: one.column, formula} : one)));
+  const last = useRef<HTMLTextAreaElement>(null);
+  const hasAdded = useRef(false);
+  useLayoutEffect(() => {
+    if (hasAdded.current) last.current?.focus();
+    hasAdded.current = false;
+  }, [set.length]);
+  function add(column: string): void {
+    hasAdded.current = true;
+    onChange([...set, {column, formula: ""}]);
+  }
   return (
     <>
       {set.map((one) => (
@@ -32,6 +43,7 @@ export function Assignments({table, columns, set, faults, onChange}: Props): VNo
             {(control) => (
               <textarea
                 {...control}
+                ref={one === set.at(-1) ? last : undefined}
                 rows={1}
                 value={one.formula}
                 placeholder={words.empties}
@@ -53,7 +65,7 @@ export function Assignments({table, columns, set, faults, onChange}: Props): VNo
       {unused.length > 0 && (
         <Menu label={words.setColumn} icon="plus">
           {unused.map(({name, label}) => (
-            <Button key={name} onClick={() => onChange([...set, {column: name, formula: ""}])}>
+            <Button key={name} onClick={() => add(name)}>
               {label}
             </Button>
           ))}

@@ -5,10 +5,9 @@ import {toWhere} from "../records/filters";
 import {withDerived} from "../registers/derived";
 import {type Member, listMembers} from "../registers/members";
 import {savedViews} from "../state/descriptions";
-import {FIRST_VIEW, type Filter} from "../state/list_views";
+import {type Condition, FIRST_VIEW, type Filter} from "../state/list_views";
 import {VALUES_ONLY, readRecords} from "../state/records";
-import {followColumns} from "../table/followed_view";
-import type {Condition} from "./steps";
+import {followColumns} from "../records/followed_view";
 
 export type Verdict = "met" | "unmet" | "undecided";
 /** `lost` has the filters whose columns were removed, or are hidden from the user. */

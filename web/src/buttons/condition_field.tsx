@@ -10,30 +10,29 @@ import {FilterSheet} from "../records/filter_sheet";
 import {FilterChips, listFilterable} from "../records/filters";
 import type {Member} from "../registers/members";
 import {describeCollection} from "../state/descriptions";
-import type {Filter} from "../state/list_views";
+import type {Condition, Filter} from "../state/list_views";
 import {t} from "../texts";
 import {labelOfView} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {showDialog} from "../widgets/sheet";
 import {followCondition, listAllMembers, listTableViews} from "./condition";
-import type {Condition} from "./steps";
 
 /** Throws for a private value that no view of the register could have. */
-async function requirePublishable(table: string, filters: Filter[]): Promise<void> {
-  const members = listFilterable(listAllMembers(table));
-  const tested = filters.filter(({member}) =>
-    members.some(({name, isPrivate}) => name === member && isPrivate),
-  );
-  if (tested.length === 0) return;
+async function requirePublishable(table: string, filter: Filter): Promise<void> {
+  const member = listFilterable(listAllMembers(table)).find(({name}) => name === filter.member)!;
+  if (!member.isPrivate) return;
   const view = {collection: table, name: crypto.randomUUID(), sort: "", group: "", columns: []};
   const {signal} = new AbortController();
   const source = await requestSource(describeCollection(table).contract, signal);
-  await compile(source, [convertView({...view, filters: tested})], signal).catch(
-    (cause: unknown) => {
-      const isPrivate = cause instanceof FileError && cause.remark.code === "private_literal";
-      throw new Error(isPrivate ? t.buttons.condition.isPrivate : describeRefusal(cause), {cause});
-    },
-  );
+  try {
+    await compile(source, [convertView({...view, filters: [filter]})], signal);
+  } catch (cause) {
+    const isPrivate = cause instanceof FileError && cause.remark.code === "private_literal";
+    const message = isPrivate
+      ? t.buttons.condition.isPrivate(member.label)
+      : describeRefusal(cause);
+    throw new Error(message, {cause});
+  }
 }
 
 /** Returns the form that is stored, or throws why the condition cannot be saved. */
@@ -43,7 +42,8 @@ export async function finishCondition(
 ): Promise<Condition | undefined> {
   const {view, filters, lost} = followCondition(table, condition);
   if (lost.length > 0 || (condition.view && !view)) throw new Error(t.buttons.condition.isLost);
-  await requirePublishable(table, filters);
+  // oxlint-disable-next-line no-await-in-loop -- the node takes one request of a wallet at a time
+  for (const filter of filters) await requirePublishable(table, filter);
   return view || filters.length > 0 ? {view: condition.view, filters} : undefined;
 }
 

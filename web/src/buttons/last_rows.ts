@@ -8,6 +8,7 @@ import {listMembers} from "../registers/members";
 import {findTitles, showValue} from "../registers/titles";
 import {memberOf, textOf} from "../state/descriptions";
 import {divideForFilters} from "../state/filter_batches";
+import {singularOf} from "../state/labels";
 import {VALUES_ONLY} from "../state/records";
 import {formatDay} from "../texts/format";
 import type {Addition} from "./steps";
@@ -51,7 +52,8 @@ export async function readLastRows(
       const day = column
         ? showValue(column, memberOf(row.value, column.name))
         : formatDay(times.get(row.height)!);
-      return [key, {title: titles[at], day, label: column?.label}];
+      const title = /\p{L}/u.test(titles[at]) ? titles[at] : `${singularOf(table)} ${titles[at]}`;
+      return [key, {title, day, label: column?.label}];
     }),
   );
 }

@@ -36,14 +36,13 @@ const press = (button: UsableButton, keys: string[], onDone?: OnDone): Promise<v
     .then(([{showRunSheet}]) => showRunSheet(button, keys, onDone))
     .catch(reportFailure(button.name));
 
-/** A button whose condition is lost stays, because it says so when it is pressed. */
 function RecordButton({button, id}: {button: UsableButton; id: string}): VNode | null {
   const {when} = button.steps;
   const {data: isMet = !when} = useQuery(
     when ? [...collections.value, NEW_DAY] : [],
     async (signal) => {
       const verdicts = when && (await applyCondition(button.table, when, [id], signal));
-      return !verdicts || verdicts.get(id) === "met";
+      return !when || verdicts?.get(id) === "met";
     },
     [when, id],
   );

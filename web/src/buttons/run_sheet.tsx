@@ -9,6 +9,7 @@ import {ReaderFields, findObstacle} from "../forms/readers";
 import {Reason, ReasonField} from "../forms/reason";
 import {warnOfFormerReaders} from "../forms/revisions";
 import {listGivenSignOffs} from "../records/offers";
+import {describeCollection, findContract} from "../state/descriptions";
 import {type ListedRows, openDocuments} from "../state/documents";
 import {describeError} from "../state/errors";
 import {type Query, useQuery} from "../state/query";
@@ -123,15 +124,20 @@ function makeReason({name, calls}: Job): Reason {
   return reason;
 }
 
+/** Another version of the register can lack the columns or the view of the plan. */
+const findVersion = ({table}: Job): string | undefined =>
+  findContract(describeCollection(table).contract)?.source_id;
+
 /** `isWider` says that the job has records which the user has not chosen now. */
 type Props = {job: Job; isWider: boolean; onDone?: OnDone};
 
 function RunSheet({job, isWider, onDone}: Props): VNode {
   const words = t.buttons;
-  const [{monitor, reason, closing}] = useState(() => ({
+  const [{monitor, reason, closing, version}] = useState(() => ({
     monitor: new Monitor(),
     reason: makeReason(job),
     closing: new AbortController(),
+    version: findVersion(job),
   }));
   useEffect(() => () => closing.abort(), []);
   const [failures, setFailures] = useState<string[]>([]);
@@ -172,6 +178,7 @@ function RunSheet({job, isWider, onDone}: Props): VNode {
   }
 
   async function submit(): Promise<false> {
+    if (findVersion(job) !== version) throw new Error(words.registerChanged);
     const obstacle = job.calls.map((called) => findObstacle(called)).find(Boolean);
     if (obstacle) throw new Error(obstacle);
     if (!reason.validate()) return false;

@@ -2,13 +2,11 @@
 // The stored form of a button, which docs/BEHAVIOUR.md defines.  A program can store any text, so
 // the parser refuses everything that it does not know.
 import {isObject} from "jotchain/encoding";
-import type {Filter} from "../state/list_views";
+import type {Condition} from "../state/list_views";
 
 export type Assignment = {column: string; formula: string};
 /** `reference` is the column of `table` that refers to the record of the button. */
 export type Addition = {table: string; reference: string; set: Assignment[]};
-/** `view` names one of the register, or is empty. */
-export type Condition = {view: string; filters: Filter[]};
 export type Steps = {
   set: Assignment[];
   add: Addition[];

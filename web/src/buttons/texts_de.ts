@@ -38,10 +38,10 @@ const texts: ButtonTexts = {
       removedView: "Eine Ansicht, die entfernt wurde",
       addFilter: "Filter hinzufügen",
       isLost:
-        "Die Bedingung dieser Schaltfläche verwendet eine Ansicht oder Spalte, die entfernt wurde oder für Sie verborgen ist.",
+        "Die Bedingung dieser Schaltfläche verwendet eine Ansicht oder Spalte, die entfernt wurde oder für Sie verborgen ist. Sie läuft erst wieder, wenn die Bedingung bearbeitet ist.",
       dropLost: "Diesen Filter entfernen",
-      isPrivate:
-        "Alle Teilnehmenden können die Bedingung lesen, daher darf sie diesen privaten Wert nicht enthalten. Sie kann prüfen, ob eine private Spalte leer ist oder welche Auswahl sie hat.",
+      isPrivate: (label) =>
+        `Alle Teilnehmenden können die Bedingung lesen, daher darf sie keinen privaten Wert von ${label} nennen. Sie kann prüfen, ob eine private Spalte leer ist oder welche Auswahl sie hat.`,
       unmet: "Er erfüllt die Bedingung der Schaltfläche nicht.",
       undecided:
         "Ob er die Bedingung erfüllt, ist unbekannt, weil ein Wert verborgen ist oder fehlt.",
@@ -107,7 +107,10 @@ const texts: ButtonTexts = {
     },
     confirmReaders:
       "Ein privater Wert würde für weitere Personen lesbar. Wenn Sie das wollen, speichern Sie noch einmal.",
-    overtaken: "Er wurde seit Beginn dieses Durchlaufs anders geändert. Sehen Sie ihn erst an.",
+    overtaken:
+      "Er wurde seit Beginn dieses Durchlaufs anders geändert. Sehen Sie ihn an. Nach dem Ende dieses Durchlaufs können Sie die Schaltfläche erneut drücken.",
+    registerChanged:
+      "Nichts wurde gespeichert, weil das Register geändert wurde. Brechen Sie ab, und drücken Sie die Schaltfläche erneut.",
     changedWhileRead: "Jemand hat ihn soeben geändert. Versuchen Sie es noch einmal.",
     thenCertificates:
       "Danach erhält jeder geänderte Eintrag ein neues Zertifikat, wenn seines nicht mehr gilt.",

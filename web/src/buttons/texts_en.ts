@@ -35,10 +35,10 @@ const texts = {
       removedView: "A view that was removed",
       addFilter: "Add a filter",
       isLost:
-        "The condition of this button uses a view or a column that was removed, or that is hidden from you.",
+        "The condition of this button uses a view or a column that was removed, or that is hidden from you. It does not run until its condition is edited.",
       dropLost: "Remove that filter",
-      isPrivate:
-        "Every participant can read the condition, so it cannot have this private value. It can test whether a private column is empty, or which choice it has.",
+      isPrivate: (label: string): string =>
+        `Every participant can read the condition, so it cannot name a private value of ${label}. It can test whether a private column is empty, or which choice it has.`,
       unmet: "It does not meet the condition of the button.",
       undecided:
         "It is not known whether it meets the condition, because a value is hidden or missing.",
@@ -101,7 +101,10 @@ const texts = {
       role: (role: string): string => `the role ${role}`,
     },
     confirmReaders: "A private value would get further readers. If you want that, save again.",
-    overtaken: "It was changed in another way since this run began. Look at it first.",
+    overtaken:
+      "It was changed in another way since this run began. Look at it. When this run has ended, you can press the button again.",
+    registerChanged:
+      "Nothing was saved, because the register has changed. Cancel, and press the button again.",
     changedWhileRead: "Somebody has changed it just now. Try again.",
     thenCertificates:
       "Then each changed record gets a new certificate, unless its own is still valid.",

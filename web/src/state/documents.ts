@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the other pages know about documents.
 import {signal} from "@preact/signals";
-import type {Condition} from "../buttons/steps";
 import {isDeclared} from "./descriptions";
 import {isOfEditor} from "./editors";
+import type {Condition} from "./list_views";
 import {linkTo, navigate} from "./router";
 import {walletId} from "./session";
 

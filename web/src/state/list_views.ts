@@ -10,6 +10,8 @@ export type Filter = {
   /** The node has forgotten the private value of a saved filter. */
   isErased?: boolean;
 };
+/** The records of a list, whatever their order.  `view` names one of the register, or is empty. */
+export type Condition = {view: string; filters: Filter[]};
 export const TOTAL_KINDS = ["sum", "mean", "min", "max", "count"] as const;
 export type TotalKind = typeof TOTAL_KINDS[number];
 export type View = {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A saved view or a link can be older than a change of the register.
-import {listFilterable} from "../records/filters";
+import {listFilterable} from "./filters";
 import {columnOf, isReplaced} from "../registers/columns";
 import type {Member} from "../registers/members";
 import type {Filter, View} from "../state/list_views";
