@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from "node:assert/strict";
 import {test} from "node:test";
-import {computeShownFormulas} from "../../clients/js/src/shown_formulas.js";
+import {computeShownFormulas, findCountedRows} from "../../clients/js/src/shown_formulas.js";
 import {readShownValues} from "../../clients/js/src/shown_values.js";
 import {hasOtherResults} from "../src/certificates/results";
 
@@ -12,6 +12,15 @@ const MARKS = [
   {subject: "A", points: 50},
   {subject: "B", mark: "2.0", points: 5},
 ];
+
+test("the rows that count are marked only if all formulas take the same ones", () => {
+  const best = ["lowest", "sum", ["number", "points"], 1, ["number", "mark"], "subject"];
+  const find = (...trees) =>
+    findCountedRows({formulas: JSON.stringify(trees.map((tree) => ["total", 0, tree]))}, MARKS);
+  assert.deepEqual(find(best, ["/", best, 2]), [false, false, true, false, true]);
+  assert.equal(find(best, ["rows", "sum", ["number", "points"], 1]), undefined);
+  assert.equal(find(), undefined);
+});
 
 function addUpBest(word, marks) {
   const tree = [word, "sum", ["number", "points"], 1, ["number", "mark"], "subject"];

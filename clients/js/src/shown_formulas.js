@@ -103,8 +103,9 @@ const AGGREGATES = {
 };
 
 /**
- * Returns a value for each group.  Of rows with the same rank, the greatest value counts.
- * @param {{value: Operand, rank: Operand, group: unknown}[]} rows @param {bigint} direction
+ * Returns a row for each group.  Of rows with the same rank, the greatest value counts.
+ * @template {{value: Operand, rank: Operand, group: unknown}} Row
+ * @param {Row[]} rows @param {bigint} direction
  */
 function pickBestRows(rows, direction) {
   const ranked = rows.filter(({rank}) => !rank.gap);
@@ -115,11 +116,27 @@ function pickBestRows(rows, direction) {
       direction,
     );
     const tied = own.filter(({rank}) => compare(rank, best) === 0n);
-    return pickExtreme(
+    const greatest = pickExtreme(
       tied.map(({value}) => value),
       1n,
     );
+    return tied.find(({value}) => value === greatest) ?? tied[0];
   });
+}
+
+/**
+ * Returns the rows that an aggregate takes, each with its value.
+ * @param {any[]} tree @param {unknown[]} rows @returns {{row: unknown, value: Operand}[]}
+ */
+function selectRows([word, , value, condition, rank, group], rows) {
+  const met = rows
+    .filter((row) => holds(condition, row))
+    .map((row) => ({row, value: compute(value, row, rows)}));
+  if (word === "rows") return met;
+  return pickBestRows(
+    met.map((one) => ({...one, rank: compute(rank, one.row, rows), group: partOf(one.row, group)})),
+    word === "lowest" ? -1n : 1n,
+  );
 }
 
 /** @param {any} tree @param {unknown} values @param {unknown[]} rows @returns {Operand} */
@@ -127,7 +144,7 @@ function compute(tree, values, rows) {
   if (!Array.isArray(tree)) return tree === null ? UNKNOWN : readNumber(tree);
   const [word, ...parts] = tree;
   /** @param {number} index */
-  const part = (index, scope = values) => compute(parts[index], scope, rows);
+  const part = (index) => compute(parts[index], values, rows);
   switch (word) {
     case "quote":
       return readText(parts[0]);
@@ -144,18 +161,7 @@ function compute(tree, values, rows) {
     case "rows":
     case "lowest":
     case "highest": {
-      const counted = rows.filter((row) => holds(parts[2], row));
-      const cells =
-        word === "rows"
-          ? counted.map((row) => part(1, row))
-          : pickBestRows(
-              counted.map((row) => ({
-                value: part(1, row),
-                rank: part(3, row),
-                group: partOf(row, parts[4]),
-              })),
-              word === "lowest" ? -1n : 1n,
-            );
+      const cells = selectRows(tree, rows).map(({value}) => value);
       return partOf(AGGREGATES, parts[0])(cells.filter(({gap}) => !gap));
     }
     case "if": {
@@ -177,7 +183,7 @@ function compute(tree, values, rows) {
 const holds = (tree, row) =>
   tree?.[0] === "&&" ? holds(tree[1], row) && holds(tree[2], row) : !!compute(tree, row, []).n;
 
-/** Returns nothing after a division by zero.  @param {() => Operand} calculate */
+/** Returns nothing after a division by zero.  @template R @param {() => R} calculate */
 function tryCalculation(calculate) {
   try {
     return calculate();
@@ -209,4 +215,28 @@ export function computeShownFormulas({collection, formulas}, values) {
       return !result || result.gap ? [] : [[name, writeResult(result, decimals)]];
     }),
   );
+}
+
+/** @param {any} tree @returns {any[][]} */
+const listAggregates = (tree) =>
+  !Array.isArray(tree)
+    ? []
+    : ["rows", "lowest", "highest"].includes(tree[0])
+      ? [tree]
+      : tree.slice(1).flatMap(listAggregates);
+
+/**
+ * Says for each row whether the formulas take it.  Returns nothing unless they all choose their
+ * rows by one rule.
+ * @param {T.LinkedRows} rows @param {unknown[]} shown the values of the rows
+ * @returns {boolean[] | undefined}
+ */
+export function findCountedRows({formulas}, shown) {
+  /** @type {[name: string, decimals: number, tree: unknown][]} */
+  const list = JSON.parse(formulas);
+  const aggregates = list.flatMap(([, , tree]) => listAggregates(tree));
+  const rules = new Set(aggregates.map((tree) => JSON.stringify([tree[0], ...tree.slice(3)])));
+  if (rules.size !== 1) return undefined;
+  const counted = tryCalculation(() => selectRows(aggregates[0], shown));
+  return counted && shown.map((one) => counted.some(({row}) => row === one));
 }

@@ -5,6 +5,13 @@
  */
 export function computeShownFormulas({ collection, formulas }: T.LinkedRows, values: Record<string, T.Json>): Record<string, string | number>;
 /**
+ * Says for each row whether the formulas take it.  Returns nothing unless they all choose their
+ * rows by one rule.
+ * @param {T.LinkedRows} rows @param {unknown[]} shown the values of the rows
+ * @returns {boolean[] | undefined}
+ */
+export function findCountedRows({ formulas }: T.LinkedRows, shown: unknown[]): boolean[] | undefined;
+/**
  * The fraction n / d, or a text.  A truth value is 0 or 1.  An empty cell counts as 0.
  */
 export type Operand = {

@@ -17,6 +17,7 @@ export const wordingOf = (kind: KindProps["kind"]): CertificateWording =>
     yes: t.common.yes,
     no: t.common.no,
     validUntil: t.certified.validUntil,
+    counted: t.certified.counted,
   });
 
 function RowValue({text = "", files, table}: ShownRow): VNode {
@@ -71,7 +72,7 @@ export function RecordPaper({kind, shown, site, issue}: Props): VNode {
       isLong={lines > SHORT_LINES_MAX}
     >
       <p class="big">
-        <bdi>{showDirections(wording.nameRecord(shown.record))}</bdi>
+        <bdi>{showDirections(wording.nameHolder(shown))}</bdi>
       </p>
       <dl class="shown">
         {rows.map((row) => (

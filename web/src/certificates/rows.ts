@@ -3,13 +3,21 @@
 // uses only the contract, and nothing of the application.
 import {partOf, textsIn} from "jotchain/certificate_kinds.js";
 import {isObject} from "jotchain/encoding.js";
+import {findCountedRows} from "jotchain/shown_formulas.js";
 import {kindOfRows, resolveShown} from "jotchain/shown_values.js";
 import type {CertificateKind, CertifiedContent, LinkedRows, ShownMember} from "jotchain/types";
 import {type Place, findLabel, inWords, itemOf, memberOf, plainSchemaOf} from "../registers/places";
 import {propertiesOf} from "../registers/properties";
 import {formatDateIn, formatDecimalIn, formatInstantIn} from "../texts/locale_spelling";
 
-export type Language = {code: string; locale: string; yes: string; no: string; validUntil: string};
+export type Language = {
+  code: string;
+  locale: string;
+  yes: string;
+  no: string;
+  validUntil: string;
+  counted: string;
+};
 export type Shown = Pick<
   CertifiedContent,
   "record" | "members" | "values" | "rows" | "derived" | "expires"
@@ -24,10 +32,15 @@ export type ShownRow = {
   isLinked?: boolean;
 };
 
+const PLACEHOLDER = /\{(\w+)\}/g;
+
 /** The beginning of the id, by which a list finds a certificate. */
 export const numberOf = (id: string): string => id.replace("urn:uuid:", "").slice(0, 8);
 
 const isFile = ({schema}: Place): boolean => propertiesOf(schema).has("@file");
+
+const isReference = ({schema}: ShownMember): boolean =>
+  textsIn([partOf(schema, "format")]).some((format) => format.startsWith("ref:"));
 
 const placeOf = ({collection, name, schema}: ShownMember): Place => ({
   path: `${collection}.${name}`,
@@ -47,6 +60,25 @@ export class CertificateWording {
   /** Names the certified record, as in "Calibration C1". */
   nameRecord(key: string): string {
     return `${this.labelRecord(this.kind.collection)} ${key}`;
+  }
+
+  /** Returns the title of the record if the certificate shows all its parts, and they are no key. */
+  nameHolder({record, members, values}: Shown): string {
+    const shown = members.map((path) => ({...resolveShown(this.kind, path), value: values[path]}));
+    const keys = textsIn(partOf(this.kind.contract, "collections", this.kind.collection, "key"));
+    const writePart = (name: string): string => {
+      const part = shown.find((one) =>
+        one.via
+          ? one.via.name === name && this.isTitle(one)
+          : one.name === name && !isReference(one),
+      );
+      return part && !keys.includes(name) ? this.write(placeOf(part), part.value) : "";
+    };
+    const pattern = this.findTitle(this.kind.collection);
+    const names = [...pattern.matchAll(PLACEHOLDER)].map(([, name]) => name);
+    return names.length > 0 && names.every(writePart)
+      ? pattern.replace(PLACEHOLDER, (_, name: string) => writePart(name))
+      : this.nameRecord(record);
   }
 
   listRows({members, values, rows, derived = {}, expires}: Shown): ShownRow[] {
@@ -78,11 +110,26 @@ export class CertificateWording {
       return this.write(placeOf(resolve(shownPath)), partOf(row, shownPath));
     };
     const writeCells = (row: unknown): string[] => paths.map((path) => writeCell(row, path));
+    const all = [shown].flat();
+    const table = [this.labelColumns(columns), ...all.map(writeCells)];
+    const counted = findCountedRows(rows, all);
+    if (counted?.includes(false))
+      for (const [at, line] of table.entries())
+        line.push(at === 0 ? this.language.counted : counted[at - 1] ? "✓" : "–");
     return {
       label: this.findLabel(rows.collection) ?? inWords(rows.collection),
-      table: [this.labelColumns(columns), ...[shown].flat().map(writeCells)],
+      table,
       isLinked: true,
     };
+  }
+
+  private findTitle(collection: string): string {
+    return textsIn([partOf(this.kind.contract, "collections", collection, "title")]).join();
+  }
+
+  /** Whether the column is the whole title of its record. */
+  private isTitle({collection, name}: ShownMember): boolean {
+    return this.findTitle(collection) === `{${name}}`;
   }
 
   private labelRecord(collection: string): string {
@@ -94,12 +141,25 @@ export class CertificateWording {
 
   /**
    * A column behind a reference names its table only if its own label is ambiguous.  If two
-   * references lead to that table, it names its reference instead.
+   * references lead to that table, it names its reference instead.  An ambiguous title gets the
+   * label of its reference alone, and that reference then gets the label of its key.
    */
   private labelColumns(columns: ShownMember[]): string[] {
     const own = columns.map((one) => this.label(placeOf(one)));
-    return columns.map(({collection, via}, at) => {
-      const namesakes = columns.filter((_, other) => other !== at && own[other] === own[at]);
+    const listNamesakes = (at: number): ShownMember[] =>
+      columns.filter((_, other) => other !== at && own[other] === own[at]);
+    const titles = columns.filter(
+      (one, at) => one.via && this.isTitle(one) && listNamesakes(at).length > 0,
+    );
+    return columns.map((column, at) => {
+      const {collection, name, via} = column;
+      const target = !via && titles.find((one) => one.via!.name === name)?.collection;
+      if (target) {
+        const [key] = textsIn(partOf(this.kind.contract, "collections", target, "key"));
+        return this.label({path: `${target}.${key}`, schema: undefined});
+      }
+      if (titles.includes(column)) return this.label(placeOf(via!));
+      const namesakes = listNamesakes(at);
       if (!via || namesakes.length === 0) return own[at];
       const sharesTable = namesakes.some((one) => one.collection === collection);
       return `${sharesTable ? this.label(placeOf(via)) : this.labelRecord(collection)}: ${own[at]}`;

@@ -57,7 +57,7 @@ function renderRecord(t: Texts, record: RecordFacts) {
   const wording = new CertificateWording(record.kind, t);
   return element("section", {class: "holder"},
     element("h2", {}, wording.title),
-    element("p", {}, wording.nameRecord(record.record)),
+    element("p", {}, wording.nameHolder(record)),
     record.rows && element("p", {class: "under"}, t.chosenRows),
     element("dl", {}, ...wording.listRows(record).map((row) =>
       element("div", {class: row.isLinked ? "listed-rows" : ""},

@@ -9,6 +9,7 @@ const verdict = (title: string, says: (wording: Wording) => string, advice: stri
 const en = {
   code: "en", locale: "en-GB", language: "English", yes: "Yes", no: "No",
   validUntil: "Valid until",
+  counted: "Counts",
   title: "Check a certificate", checking: "Checking…", savedCopy: "A saved copy of the page",
   verdicts: {
     genuine: verdict("Genuine",
@@ -103,6 +104,7 @@ export type Texts = typeof en;
 const de: Texts = {
   code: "de", locale: "de-DE", language: "Deutsch", yes: "Ja", no: "Nein",
   validUntil: "Gültig bis",
+  counted: "Zählt",
   title: "Zertifikat prüfen", checking: "Wird geprüft…", savedCopy: "Gespeicherte Kopie der Seite",
   verdicts: {
     genuine: verdict("Echt",

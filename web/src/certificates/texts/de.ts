@@ -126,6 +126,7 @@ const texts: CertifiedTexts = {
     staysValid: "Es bleibt gültig, bis Sie es ersetzen.",
     changed: "Eine Angabe darauf hat sich geändert.",
     validUntil: "Gültig bis",
+    counted: "Zählt",
     end: {
       isPublic: "Der letzte Tag jedes Zertifikats wird öffentlich.",
       oneIsPublic: (day) => `Der letzte Tag, ${day}, wird öffentlich.`,

@@ -119,6 +119,7 @@ const texts = {
     staysValid: "It stays valid until you replace it.",
     changed: "A value that it shows has changed.",
     validUntil: "Valid until",
+    counted: "Counts",
     end: {
       isPublic: "The last day of each certificate becomes public.",
       oneIsPublic: (day: string) => `The last day, ${day}, becomes public.`,
