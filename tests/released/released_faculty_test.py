@@ -33,6 +33,10 @@ def read_notes(node: Node) -> str:
     return subprocess.run(command, env=ENV, capture_output=True, text=True, check=False, timeout=120).stderr
 
 
+def read_credits(node: Node) -> list[str]:
+    return node.cli("export", "students", "--columns", "id,credits").splitlines()[1:]
+
+
 def issue_next_transcript(node: Node, facts: Facts) -> Facts:
     """Returns what the new one shows.  The old one must stay genuine on the updated site."""
     made = run_certificate_script("certify", node.api, node.home / "wallet.jwe", "students", "S1")
@@ -112,19 +116,17 @@ def test_the_upgrade_keeps_the_credits_unless_a_course_has_counted_twice(without
     node, facts = without_terms
     wait_until_readable(node.start("--alone"), "results")
 
-    def read_credits() -> list[str]:
-        return node.cli("export", "students", "--columns", "id,credits").splitlines()[1:]
-
     node.cli("submit", "--final", "allow_resit", 'result=["C1","S2",1]')
     sign_in(node, FIRST).update("results", '["C1","S2",2]', {"grade": "2.0", "state": "final"})
-    assert read_credits() == ["S1,11", "S2,12", "S3,5"]
+    assert read_credits(node) == ["S1,11", "S2,12", "S3,5"]
     assert "--protocol-version 4" in node.cli("contract", "upgrade", code=1)
     node.cli("network", "params", "--protocol-version", 4, "--yes")
     wait_for("the switch", lambda: node.get("/v1/network")["protocol_version"] == 4, 240)
     node.cli("contract", "upgrade")
     assert "no newer version" in node.cli("contract", "upgrade")
     wait_until_readable(node, "results")
-    assert read_credits() == ["S1,11", "S2,6", "S3,5"]
+    assert read_credits(node) == ["S1,11", "S2,6", "S3,5"]
+    assert "with Offer" in node.cli("submit", "--final", "update_course", "id=C1", "credits=7", code=1)
 
     # The open result of the old term stays with its teacher, and a new term changes no credits that were earned.
     node.cli("submit", "--final", "begin_term", "name=Summer")
@@ -133,7 +135,7 @@ def test_the_upgrade_keeps_the_credits_unless_a_course_has_counted_twice(without
     teacher = sign_in(node, SECOND)
     teacher.update("results", OPEN_RESULT, {"state": "final"})
     teacher.update("results", '["C1","S3",1]', {"grade": "1.0", "state": "final"})
-    assert read_credits() == ["S1,15", "S2,6", "S3,14"]
+    assert read_credits(node) == ["S1,15", "S2,6", "S3,14"]
     assert [row["key"] for row in sign_in(node, FIRST).records("students", private=True)] == ["S1", "S2"]
     node.cli("submit", "--final", TESTS / "contracts/four_calls.json")
     node.cli("contract", "verify", "faculty")
@@ -142,9 +144,15 @@ def test_the_upgrade_keeps_the_credits_unless_a_course_has_counted_twice(without
     assert shown["derived"] == {"credits": 15, "average": "2.10", "weighted_average": "2.03"}, shown
 
 
-def test_the_second_term_goes_on(in_second_term: Recorded) -> None:
+@pytest.mark.parametrize("is_upgraded", [False, True])
+def test_the_second_term_goes_on(in_second_term: Recorded, is_upgraded: bool) -> None:
     node, facts = in_second_term
     wait_until_readable(node.start("--alone"), "results")
+    if is_upgraded:
+        earned = read_credits(node)
+        node.cli("contract", "upgrade")
+        assert "no newer version" in node.cli("contract", "upgrade")
+        assert read_credits(wait_until_readable(node, "results")) == earned
     node.cli("submit", "--final", "cancel_enrolment", 'result=["C4","S2",1]')  # the student who waits gets the seat
     sign_in(node, FIRST).update("results", '["C4","S1",1]', {"grade": "1.0", "state": "final"})
     sign_in(node, SECOND).update("results", OPEN_RESULT, {"state": "final"})

@@ -64,13 +64,14 @@ std::string correct_inherited_fault(const KnownFault& fault, std::string source)
     return source;
 }
 
-const BuiltIn* find_upgradable(const std::string& contract,
-                               const std::vector<std::string>& actions) {
+const Upgrade* find_upgrade(const std::string& contract, const std::vector<std::string>& actions) {
     const auto* origin = find_built_in(contract);
-    if (origin == nullptr || !origin->upgrade) return nullptr;
-    const bool is_earlier = std::ranges::count(actions, origin->upgrade->kept_action) > 0 &&
-                            std::ranges::count(actions, origin->upgrade->new_action) == 0;
-    return is_earlier ? origin : nullptr;
+    if (origin == nullptr) return nullptr;
+    const auto found = std::ranges::find_if(origin->upgrades, [&](const Upgrade& one) {
+        return std::ranges::count(actions, one.kept_action) > 0 &&
+               std::ranges::count(actions, one.new_action) == 0;
+    });
+    return found == origin->upgrades.end() ? nullptr : &*found;
 }
 
 }  // namespace templates

@@ -27,8 +27,7 @@ std::vector<KnownFault> find_inherited_faults(const std::string& contract,
 /// The result may not compile, if admins have changed what the correction uses.
 std::string correct_inherited_fault(const KnownFault& fault, std::string source);
 
-/// Returns the template whose next version a contract with these actions can get, or null.
-const BuiltIn* find_upgradable(const std::string& contract,
-                               const std::vector<std::string>& actions);
+/// Returns the upgrade that a contract with these actions can get from its template, or null.
+const Upgrade* find_upgrade(const std::string& contract, const std::vector<std::string>& actions);
 
 }  // namespace templates

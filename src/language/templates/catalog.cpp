@@ -56,10 +56,11 @@ BuiltIn read_manifest(const std::string& name, const Json& manifest) {
     result.recognised_by = read_manifest_texts(manifest, "recognised_by");
     for (const Json& fault : read_manifest_list(manifest, "faults"))
         result.faults.push_back(read_known_fault(fault));
-    if (const Json* upgrade = manifest.find("upgrade"))
-        result.upgrade = {*upgrade->find("kept_action")->string(),
-                          *upgrade->find("new_action")->string(),
-                          *upgrade->find("notice")->string()};
+    for (const Json& upgrade : read_manifest_list(manifest, "upgrades"))
+        result.upgrades.push_back({built_in_files().at(*upgrade.find("source")->string()),
+                                   *upgrade.find("kept_action")->string(),
+                                   *upgrade.find("new_action")->string(),
+                                   *upgrade.find("notice")->string()});
     result.withheld_roles = read_manifest_texts(manifest, "withheld_roles");
     return result;
 }

@@ -3,7 +3,6 @@
 // which contracts/README.md describes.  Other modules know of a template only what it says there.
 #pragma once
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -48,7 +47,9 @@ struct KnownFault {
     std::vector<Replacement> replacements = {};
 };
 
+/// It leads from an earlier source to the present one, and keeps what admins have added.
 struct Upgrade {
+    std::string_view earlier_source;
     std::string kept_action;  // both versions have it
     std::string new_action;
     std::string notice;
@@ -67,8 +68,7 @@ struct BuiltIn {
     /// A network that has or had all these functions was created with this template.
     std::vector<std::string> recognised_by = {};
     std::vector<KnownFault> faults = {};
-    /// It leads from `protocol_3_sources` to `sources`, and keeps what admins have added.
-    std::optional<Upgrade> upgrade = {};
+    std::vector<Upgrade> upgrades = {};            // the oldest first
     std::vector<std::string> withheld_roles = {};  // only the node of `setup` gets these
 
     /// Returns the sources that this generation of the compiler accepts.

@@ -40,7 +40,7 @@ def start_faculty() -> Node:
 def test_the_rules_of_the_contract() -> None:
     source = (ROOT / "contracts/faculty/faculty.jot").read_text()
     pathlib.Path("cases.jot").write_text(source + (TESTS / "contracts/faculty_cases.txt").read_text())
-    assert "13 passed, 0 failed" in jotchain("contract", "test", "cases.jot")
+    assert "16 passed, 0 failed" in jotchain("contract", "test", "cases.jot")
 
 
 def test_the_gallery_serves_only_files_whose_bytes_are_a_picture() -> None:
@@ -55,7 +55,7 @@ def test_the_gallery_serves_only_files_whose_bytes_are_a_picture() -> None:
         node.cli("submit", "--final", "generate_nft", f"nft.id={name}", f"nft.name={name}", "nft.metadata.artist=A",
                  "nft.metadata.creation_date=May", "nft.metadata.description=D", f"file=@{name}")
     wait_for_files(node, stored=len(files))
-    switch = {"collection": "nfts", "view": "Gallery", "version": 3, "on": True}
+    switch = {"collection": "nfts", "view": "Gallery", "version": 4, "on": True}
     assert call(node, "/v1/published", node.api_key(), switch)[0] == 200
     listed = call(node, "/published/nfts/Gallery?format=json")[1]["records"]
     paths = {one["name"]: one["file"] for one in listed}

@@ -64,8 +64,8 @@ void upgrade_register(const cli::CommonOptions& common, const std::string& name)
     const auto text =
         design::edit_source(text_of(node.get("/v1/contracts/" + name), "source"), {&edit, 1});
     register_next_version(common, {name + ".jot", text, lang::compile(text, generation).value()});
-    print_error("note: No node can read the private values of the new tables until it has their "
-                "roles. UPGRADING.md has this and the other next steps.");
+    print_error("note: If the register has new tables, no node can read their private values until "
+                "it has their roles. UPGRADING.md has this and the other next steps.");
 }
 
 /// Returns false if the network has no register whose template can be upgraded.
@@ -73,9 +73,9 @@ bool upgrade_registers(const cli::CommonOptions& common) {
     bool has_one = false;
     for (const auto& contract : request_registers(common.node())) {
         const auto* origin = templates::find_built_in(contract->name);
-        if (contract->is_retired || origin == nullptr || !origin->upgrade) continue;
+        if (contract->is_retired || origin == nullptr || origin->upgrades.empty()) continue;
         has_one = true;
-        if (templates::find_upgradable(contract->name, contract->functions) != nullptr)
+        if (templates::find_upgrade(contract->name, contract->functions) != nullptr)
             upgrade_register(common, contract->name);
         else if (common.json)
             print_json(Json::object({{"applied", true}}));

@@ -160,9 +160,9 @@ std::string describe_inherited_faults(const registers::Register& contract,
 std::vector<Notice> list_template_upgrades(const ledger::State& state) {
     std::vector<Notice> notices;
     for (const auto& contract : registers::list_registers(state))
-        if (const auto* origin = templates::find_upgradable(contract->name, contract->functions);
-            origin != nullptr && !contract->is_retired)
-            notices.emplace_back(origin->upgrade.value().notice, contract->name);
+        if (const auto* upgrade = templates::find_upgrade(contract->name, contract->functions);
+            upgrade != nullptr && !contract->is_retired)
+            notices.emplace_back(upgrade->notice, contract->name);
     return notices;
 }
 

@@ -69,10 +69,8 @@ struct ListedSource {
 
 class TemplateMerger {
   public:
-    TemplateMerger(std::string present, const templates::BuiltIn& origin)
-        : present_{std::move(present)},
-          earlier_{std::string{origin.protocol_3_sources.front().text}},
-          next_{std::string{origin.sources.front().text}} {}
+    TemplateMerger(std::string present, std::string_view earlier, std::string_view next)
+        : present_{std::move(present)}, earlier_{std::string{earlier}}, next_{std::string{next}} {}
 
     std::string run() && {
         for (const auto& one : present_.statements)
@@ -199,10 +197,12 @@ std::string upgrade_template(const std::string& source) {
     const auto file = parse_edited_source(source);
     std::vector<std::string> actions(file.functions.size());
     std::ranges::transform(file.functions, actions.begin(), &lang::Function::name);
-    const auto* origin = templates::find_upgradable(file.name, actions);
-    if (origin == nullptr)
+    const auto* upgrade = templates::find_upgrade(file.name, actions);
+    if (upgrade == nullptr)
         refuse("no_upgrade", "This program has no newer version of the template of this register.");
-    auto merged = TemplateMerger{correct_source(source).source, *origin}.run();
+    const auto next = templates::find_built_in(file.name)->sources.front().text;
+    auto merged =
+        TemplateMerger{correct_source(source).source, upgrade->earlier_source, next}.run();
     require_no_use_left(merged, "template_conflict");
     return lang::with_version(merged, file.version);
 }

@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <cstddef>
 #include <string>
 #include <vector>
 
@@ -20,8 +21,8 @@ namespace {
 
 using testing::HasSubstr;
 
-std::string edit_earlier_faculty(const std::vector<std::string>& edits) {
-    std::string text{templates::find_built_in("faculty")->protocol_3_sources.front().text};
+std::string edit_earlier_faculty(const std::vector<std::string>& edits, std::size_t upgrade = 0) {
+    std::string text{templates::find_built_in("faculty")->upgrades.at(upgrade).earlier_source};
     for (const auto& edit : edits) text = apply_edit(text, parse_edit(*base::parse_json(edit)));
     return text;
 }
@@ -61,6 +62,19 @@ TEST(TemplateUpgrade, keeps_what_was_added_in_the_page) {
     const client::ComparedContract compared{{"", present, lang::compile(present).value()},
                                             {"", next, lang::compile(next).value()}};
     EXPECT_THAT(list_english(compared.difference.obstacles), testing::IsEmpty());
+}
+
+TEST(TemplateUpgrade, also_leads_from_the_version_with_terms) {
+    const std::string next{templates::find_built_in("faculty")->sources.front().text};
+    EXPECT_EQ(lang::with_version(upgrade_template(edit_earlier_faculty({}, 1)), 1),
+              lang::with_version(next, 1));
+    const auto merged = upgrade_template(edit_earlier_faculty(
+        {R"({"verb":"add","collection":"course_runs","label":"Room",
+             "type":"string","public":true})",
+         R"({"verb":"give_right","collection":"students","right":"read","roles":["dean"]})"},
+        1));
+    for (const char* kept : {"room?: string", "read by dean;", "action take_back_term"})
+        EXPECT_THAT(merged, HasSubstr(kept));
 }
 
 TEST(TemplateUpgrade, names_any_other_edit_and_stops) {
