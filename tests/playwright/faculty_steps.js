@@ -378,7 +378,12 @@ export const STEPS = {
     await expect(button(registrar, "Copied")).toBeVisible();
     const link = await registrar.evaluate(() => navigator.clipboard.readText());
     await waitUntilSaved(registrar);
-    await checkTranscript(term, link, "Genuine", /Algebra\s+6\s+2\s+1\.7[^]*Average\s+1\.70/);
+    await checkTranscript(
+      term,
+      link,
+      "Genuine",
+      /Zoë Ünal[^]*Algebra\s+6\s+2\s+1\.7\s+✓[^]*Average\s+1\.70/,
+    );
     await click(registrar, "Withdraw");
     await submit(registrar);
     await checkTranscript(term, link, "Withdrawn");
@@ -459,6 +464,9 @@ export const STEPS = {
     for (const [index, option] of ["for", "Okafor", "for", "for"].entries())
       await vote(ivo, index + 1, option);
     await see(ivo, "Ballots are open");
+    await see(ivo, "You have voted: for.");
+    await expect(ivo.getByRole("heading", {name: /Confidential ballots|Counts/})).toHaveCount(0);
+    await expect(fact(ivo, "No")).toHaveCount(0);
     await see(ivo, "Vote: You have voted already.");
     await expect(button(ivo, /^Vote: /)).toHaveCount(0);
     await go(ivo, "home");
@@ -475,6 +483,7 @@ export const STEPS = {
     await illustrate(ines, "faculty_vote", 1020);
     await vote(ines, 2, "Okafor");
     await expect(fact(admin, "Winner")).toHaveText("Okafor");
+    await see(admin, "Okafor is elected.");
     const readBars = () =>
       admin.getByRole("meter").evaluateAll((all) => all.map(({value, max}) => `${value}/${max}`));
     await expect.poll(readBars).toEqual(["2/3", "1/3", "0/3"]);

@@ -20,6 +20,7 @@ import {expectCell, follow, openTable, takePicture} from "./grid.js";
 
 const [IVO, INES, ZOE] = ["Ivo Petrov", "Ines Duarte", "Zoë Ünal"];
 const PHONE = {width: 390, height: 740};
+const A4 = {width: 680, height: 1010};
 const VOTE = {action: "open_vote", closes: "2099-01-01T00:00:00Z", quorum: 2, majority: "simple"};
 const MOTION = "The library stays open until midnight in the four weeks before the examinations.";
 
@@ -31,6 +32,7 @@ const create = (name, record) => ({
 const enrol = (course, student) => ({action: "enrol_student", course, student});
 const grade = (node, teacher, key, changes) =>
   node.cli("grade", teacher, JSON.stringify(key), JSON.stringify(changes));
+const offers = (page) => page.locator(".offers tbody tr");
 const ownRow = (page, text) => page.locator(".own-record li", {hasText: text});
 
 async function readWallets(node) {
@@ -92,14 +94,30 @@ const STEPS = {
     await send(node, enrol("C1", "S1"), enrol("C2", "S2"));
   },
 
-  async "a cancellation promotes the student who waits"({zoe, node}) {
-    await go(zoe, "records/courses/C2");
-    await click(zoe, "Join the waiting list");
-    await expect(dialogOf(zoe).getByRole("combobox")).toHaveValue(/S1|Zoë/);
-    await submit(zoe);
+  async "a cancellation promotes the student who waits"({office, zoe, node}) {
+    await go(zoe, "records/courses");
+    await expect(offers(zoe)).toHaveText([
+      /Algebra.*Ivo.*29.*Enrolled/,
+      /Optics.*Join the waiting/,
+    ]);
+    await takePicture(zoe, "phone_offers");
+    await act(zoe, "records/courses", "Join the waiting list: Optics");
+    await expect(offers(zoe).last()).toContainText("On the waiting list");
+    await node.cli(
+      "submit",
+      "--final",
+      "update_student",
+      "id=S2",
+      "study_status=left",
+      "reason=Moved",
+    );
+    await go(office, "home");
+    await expect(office.locator(".todo")).toContainText("Seats of students who have left");
+    await follow(office, "Seats of students who have left");
+    await expect(office.locator("tr.record")).toHaveText([/Optics.*Tom Berg/]);
     await go(zoe, "home");
     await expect(ownRow(zoe, "Optics")).toContainText("Since");
-    await send(node, {action: "cancel_enrolment", result: '["C2","S2",1]'});
+    await act(office, resultOf("C2", "S2", 1), "Cancel enrolment");
     await expect(ownRow(zoe, "Optics")).toHaveText([/State: open/]);
     await click(zoe, "Mark as seen");
     await expect(zoe.locator(".own-record .pill")).toHaveCount(0);
@@ -150,13 +168,28 @@ const STEPS = {
 
   async "in the second term, only the best attempt counts"({office, zoe, node, wallets}) {
     await grade(node, INES, ["C2", "S1", 1], {grade: "2.0", state: "final"});
+    await act(office, "records/study_terms", "Begin a term", {Name: "Too early"});
+    await act(office, "records/study_terms/2", "Take back");
+    await openTable(office, "Terms");
+    await expectCell(office, "Winter", "State", "present");
     await act(office, "records/study_terms", "Begin a term", {Name: "Summer"});
     await expectCell(office, "Winter", "State", "past");
     await send(
       node,
       {action: "offer_course", course: "C1", credits: 9, teacher: wallets[INES].id},
-      enrol("C1", "S1"),
+      create("course", {id: "C3", name: "Logic", enrol_until: "2020-01-01T00:00:00Z"}),
     );
+    await go(zoe, "records/courses/C2");
+    await see(zoe, "This course does not run in this term.");
+    await go(zoe, "records/courses/C1");
+    await expect(offers(zoe)).toHaveText([/Algebra.*Ines Duarte.*9.*Enrol/]);
+    await expect(fact(zoe, "Credits")).toHaveCount(0);
+    await takePicture(zoe, "phone_course");
+    await act(zoe, "records/courses/C1", "Enrol: Algebra");
+    await act(office, "records/courses/C3", "Offer", {}, "Enrol until is missing");
+    await send(node, {action: "offer_course", course: "C3"});
+    await go(office, "home");
+    await expect(office.locator(".todo")).toContainText("Offered after the deadline");
     await grade(node, INES, ["C1", "S1", 2], {grade: "1.0", state: "final"});
     await go(office, "records/study_terms/1");
     await expect(linked(office, "Courses by term")).toContainText([IVO, INES]);
@@ -168,26 +201,29 @@ const STEPS = {
   },
 
   async "a graduate fetches her certificates, and cannot enrol"({office, zoe, node}) {
-    await act(office, "records/students/S2", "Has left");
     await act(office, "records/students/S1", "Has graduated");
     await takePicture(office, "student_record");
-    await go(zoe, "records/courses/C1");
-    await click(zoe.locator("main"), "Enrol");
-    await expect(dialogOf(zoe).getByRole("combobox")).toHaveValue(/S1|Zoë/);
-    await submit(zoe, {}, "has left or graduated");
+    await go(zoe, "records/courses");
+    await expect(offers(zoe).last()).toContainText("Not a student any more");
     await act(office, "records/students/S1", "Add degree", {Degree: "Bachelor of Science"});
     const Address = `${await readFile(`${node.folder}/site_url`, "utf8")}/degrees`;
     await act(office, "certified/degree_awards", "Set the address", {Address});
     await issue(office, "students", "S1");
     await issue(office, "degree_awards", (await node.get("/v1/keys/degree_awards")).keys[0]);
-    for (const [title, text] of [
-      ["Transcript", /Algebra.*Summer.*1\.36/],
-      ["Degree certificate", /Zoë Ünal.*Bachelor/],
+    for (const [title, heading, text] of [
+      ["Transcript", ZOE, /IDCourseTerm.*Winter.*2\.3–.*Summer.*1\.0✓.*1\.36/],
+      ["Degree certificate", `Bachelor of Science, ${ZOE}`, /Zoë Ünal.*Bachelor/],
     ]) {
       await go(zoe, "home");
       await ownRow(zoe, title).getByRole("link").click();
       await expect(zoe.locator("dl.shown")).toContainText(text);
+      await expect(zoe.locator(".paper .big")).toHaveText(heading);
       await expect(button(zoe, "Print")).toBeVisible();
+      await zoe.emulateMedia({media: "print"});
+      await zoe.setViewportSize(A4);
+      await takePicture(zoe, `printed_${title}`);
+      await zoe.emulateMedia({media: null});
+      await zoe.setViewportSize(PHONE);
     }
   },
 
@@ -232,8 +268,6 @@ const STEPS = {
     await follow(office, "Home");
     await expect(office.locator(".todo")).toContainText("Waits for the tellers");
     await node.cli("roles", "Anna Lindqvist", "--give", "teller");
-    await follow(office, "Ballots by letter");
-    await expect(office.getByRole("grid")).toContainText(/B 2Dean/);
     await node.cli(
       "as",
       INES,
@@ -241,13 +275,18 @@ const STEPS = {
     );
     await go(office, "records/votes/2");
     await click(office, "Sign the count");
-    const values = {Spoiled: "0"};
-    for (const [index, count] of ["0", "2", "0"].entries()) {
-      if (index > 0) await click(dialogOf(office), "Add to Ballots for each option");
-      values[`Ballots for each option ${index + 1}`] = count;
-    }
-    await submit(office, values);
-    await expect(fact(office, "Winner")).toHaveText("Lind");
+    await expect(dialogOf(office).locator(".facts")).toHaveText(/Okafor0Lind2abstain0Spoiled0/);
+    await expect(dialogOf(office)).not.toContainText(/Ivo|Ines/);
+    await expect(office.getByRole("heading", {name: /^Counts/})).toHaveCount(0);
+    await takePicture(office, "count");
+    await node.cli("roles", IVO, "--give", "teller");
+    await node.cli("roles", "Second peer", "--take", "reads_confidential_ballots");
+    await click(ivo, "Sign the count");
+    await expect(dialogOf(ivo)).toContainText("You cannot read the ballots here");
+    await expect(button(dialogOf(ivo), "Sign the count")).toHaveCount(0);
+    await takePicture(ivo, "count_refused");
+    await submit(office);
+    await see(office, "Lind is elected.");
     await takePicture(office, "vote");
   },
 

@@ -79,7 +79,9 @@ def record_student(campus: Campus, browser: Browser, recorder: Recorder, idle_se
     def open_course() -> None:
         page.go(f"#records/courses/{OWN_COURSE}")
         page.click("Enrol")
-        page.wait("her name", "/S1/.test(document.querySelector('dialog [role=combobox]')?.value)")
+        # Only the form of release 0.7.0 has a field.
+        page.wait("the form", "!!document.querySelector('dialog') && "
+                  "/S1/.test(document.querySelector('dialog [role=combobox]')?.value ?? 'S1')")
 
     def go_home() -> None:
         page.go("#home")

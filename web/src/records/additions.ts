@@ -26,6 +26,8 @@ export type ListAdditions<V = unknown> = {
 export type RecordAdditions = {
   /** The function behind the button "Correct".  No other one then gets the usual button. */
   correction?: string;
+  /** The columns, linked tables and actions that the page leaves out. */
+  omitted?: string[];
   buttons?: Children;
   notes?: Children;
   sections?: Children;

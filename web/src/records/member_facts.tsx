@@ -37,7 +37,7 @@ type Props = CellStates & {
   shows?: (member: Member) => boolean;
 };
 
-const isOrdinary = (member: Member): boolean =>
+export const isOrdinary = (member: Member): boolean =>
   isForPeople(member) && !isSignOff(member) && !isConcealed(member);
 
 /** What the author of the contract says about a table or a column. */

@@ -223,11 +223,15 @@ function fits({called, verb, sign}: Offer, record: StoredRecord, exists: boolean
  * If the node cannot tell, an action is offered.  The contract has the last word.  For a deleted
  * record, `value` is undefined.
  */
-export function useOffers(record: StoredRecord, value: unknown): Offer[] | undefined {
+export function useOffers(
+  record: StoredRecord,
+  value: unknown,
+  omitted: string[] = [],
+): Offer[] | undefined {
   useDeadlines(record.collection, record.stored);
   const steps = listStepOffers(record.collection, [record.stored]);
-  const offers = [...listOffers(record.collection, value), ...steps].filter((offer) =>
-    fits(offer, record, value !== undefined),
+  const offers = [...listOffers(record.collection, value), ...steps].filter(
+    (offer) => fits(offer, record, value !== undefined) && !omitted.includes(offer.called.name),
   );
   const topics = narrowToRecord(
     offers.flatMap(({called}) => called.collections),

@@ -6,6 +6,7 @@ import {describeNeed} from "../forms/missing_rights";
 import {StoredReaders, listFurtherReaders} from "../forms/readers";
 import {describeRefusal, isAboutOwner} from "../forms/refusals";
 import {findCreate, revisionOf, takesRevision} from "../forms/revisions";
+import {columnOf} from "../registers/columns";
 import {isStoredPrivately} from "../registers/derived";
 import {listLinksTo} from "../registers/links";
 import {type Member, toCurrentForm} from "../registers/members";
@@ -40,7 +41,7 @@ import {isErasedValue, readRemaining} from "./fates";
 import type {Signatures} from "./findings";
 import {History} from "./history";
 import {InviteButton} from "./invite_button";
-import {ArrangedFacts, Comment, MemberFacts} from "./member_facts";
+import {ArrangedFacts, Comment, MemberFacts, isOrdinary} from "./member_facts";
 import {MissingRecord} from "./missing_record";
 import {
   type Offer,
@@ -198,8 +199,9 @@ function Record(props: Props & Found): VNode {
     stored: exists ? stored : value,
     title: makeTitle(collection, id, value, titles),
   };
-  const all = useOffers(record, exists ? value : undefined);
   const added = (exists && props.add?.({key: id, value, height})) || {};
+  const {omitted = []} = added;
+  const all = useOffers(record, exists ? value : undefined, omitted);
   const offers = (all ?? []).flatMap((offer) =>
     !added.correction || offer.step
       ? offer
@@ -214,10 +216,14 @@ function Record(props: Props & Found): VNode {
   const toButton = (offer: Offer): VNode => (
     <OfferButton key={identifyOffer(offer)} {...{offer, record, value}} />
   );
-  const links = listLinksTo(collection, listed);
+  const links = listLinksTo(collection, listed).filter(
+    ({member}) => !omitted.includes(member.scope.name),
+  );
   const showLinked = (some: typeof links): VNode => (
     <Referring record={record} links={some} derived={props.derived} />
   );
+  const shows = (member: Member): boolean =>
+    isOrdinary(member) && !omitted.some((name) => columnOf(collection, name) === member.name);
   const mayRestore = exists
     ? usable.some(({called, step}) => !step && takesRevision(called))
     : value !== undefined &&
@@ -281,7 +287,12 @@ function Record(props: Props & Found): VNode {
           </div>
         ) : (
           <div class="record-parts">
-            <ArrangedFacts {...props} isBusy={!all} tasks={showLinked(links.filter(hasTasks))}>
+            <ArrangedFacts
+              {...props}
+              shows={shows}
+              isBusy={!all}
+              tasks={showLinked(links.filter(hasTasks))}
+            >
               <Unavailable offers={offers} record={record} />
             </ArrangedFacts>
             <SignOffs {...{record, members, value, titles, offers}} signatures={props.signatures} />

@@ -10,7 +10,7 @@ import {type Member, findMember, withInnerReferences} from "../registers/members
 import {describeCollection, itemsOf} from "../state/descriptions";
 import {FIRST_VIEW, type Filter, type View, setView, views} from "../state/list_views";
 import {readQuery, replaceQuery, route} from "../state/router";
-import {followColumns} from "./followed_view";
+import {followColumns} from "../records/followed_view";
 
 const listPublic = (members: Member[]): Member[] =>
   withInnerReferences(members).filter((one) => !one.isPrivate && listConditions(one).length > 0);

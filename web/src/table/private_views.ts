@@ -18,7 +18,7 @@ import {
   setBrowserViews,
 } from "../state/own_views";
 import {client, walletId} from "../state/session";
-import {followColumns} from "./followed_view";
+import {followColumns} from "../records/followed_view";
 import {keepPrivate, readView, writeView} from "./list_address";
 
 let requestCount = 0;

@@ -5,6 +5,7 @@ import type {RegisterView} from "jotchain/api";
 import type {Row} from "jotchain/types";
 import {useLayoutEffect} from "preact/hooks";
 import {RecordButtons} from "../buttons/offers";
+import {useFacultyParts} from "../faculty";
 import type {ListAdditions, RecordAdditions} from "../records/additions";
 import {isHiddenColumn} from "../records/filters";
 import {ReadingNote} from "../records/reading_note";
@@ -38,10 +39,13 @@ export function Records<V>(props: RecordsProps<V>) {
   const {collection, id, view, own, list = {}, record} = props as RecordsProps<unknown>;
   useLayoutEffect(() => void (lastTable.name = collection));
   const query = useQuery([isDeclared(collection) ? "epochs" : collection], () => client.collections(), [collection]);
+  const faculty = useFacultyParts(collection);
   function add(row: Row<unknown>): RecordAdditions {
-    const added = record?.(row);
+    const added = (record ?? faculty.data?.record)?.(row);
     return {...added, buttons: <>{added?.buttons}<RecordButtons {...{collection, row}}/></>};
   }
+  if (!faculty.data) return <Loaded query={faculty}>{() => null}</Loaded>;
+  if (faculty.data.list && id === undefined && !view && !own) return faculty.data.list;
   return <Loaded query={query}>{(listed) => {
     const isKnown =
       collections.value.includes(collection) || listed.some(({name}) => name === collection);

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// Says which button a student gets for an offer.  The contract has the last word.
+
+/** `freeSeats` is infinite without a capacity, and `deadline` without one. */
+export type Offer = {key: string; freeSeats: number; waiting: number; deadline: number};
+export type Student = {
+  isEnrolled: boolean;
+  /** Her attempts in the course of the offer, each with the key of its offer. */
+  attempts: {isOpen: boolean; offer: string}[];
+  waits: boolean;
+};
+export type Obstacle = "enrolled" | "waiting" | "left" | "noAttempt" | "late" | "full";
+export type Standing = {action: "enrol_student" | "join_waiting_list"} | {obstacle: Obstacle};
+
+const ATTEMPTS_MAX = 3;
+const WAITING_MAX = 100;
+
+export function findStanding(offer: Offer, student: Student, now: number): Standing {
+  if (student.attempts.some((one) => one.isOpen || one.offer === offer.key))
+    return {obstacle: "enrolled"};
+  if (student.waits) return {obstacle: "waiting"};
+  if (!student.isEnrolled) return {obstacle: "left"};
+  if (student.attempts.length >= ATTEMPTS_MAX) return {obstacle: "noAttempt"};
+  if (now > offer.deadline) return {obstacle: "late"};
+  if (offer.freeSeats > 0 && offer.waiting === 0) return {action: "enrol_student"};
+  return offer.waiting < WAITING_MAX ? {action: "join_waiting_list"} : {obstacle: "full"};
+}

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+import assert from "node:assert/strict";
+import {test} from "node:test";
+import {addUpBallots} from "../src/faculty/count";
+import {findStanding} from "../src/faculty/standing";
+
+test("a count keeps unknown letters apart from choices that never arrived", () => {
+  const groups = [
+    {value: "B", count: 4},
+    {value: "Z", count: 1},
+    {value: null, count: 3, lacking: 2},
+  ];
+  assert.deepEqual(addUpBallots(groups, ["A", "B"], 8), {
+    counts: [0, 4],
+    spoiled: 2,
+    undelivered: 2,
+  });
+  assert.equal(addUpBallots(groups, ["A", "B"], 9), undefined);
+  assert.equal(addUpBallots([], ["A", "B"], 1), undefined);
+});
+
+test("a student gets the button that can work", () => {
+  const find = (offer, student) =>
+    Object.values(
+      findStanding(
+        {key: "now", freeSeats: 1, waiting: 0, deadline: 10, ...offer},
+        {isEnrolled: true, attempts: [], waits: false, ...student},
+        10,
+      ),
+    ).join();
+  const earlier = {isOpen: false, offer: "before"};
+  assert.equal(find({}, {attempts: [earlier]}), "enrol_student");
+  assert.equal(find({freeSeats: 0}), "join_waiting_list");
+  assert.equal(find({waiting: 1}), "join_waiting_list");
+  assert.equal(find({waiting: 100}), "full");
+  assert.equal(find({deadline: 9}), "late");
+  assert.equal(find({}, {attempts: [{...earlier, isOpen: true}]}), "enrolled");
+  assert.equal(find({}, {attempts: [{...earlier, offer: "now"}]}), "enrolled");
+  assert.equal(find({}, {attempts: [earlier, earlier, earlier]}), "noAttempt");
+  assert.equal(find({}, {waits: true}), "waiting");
+  assert.equal(find({}, {isEnrolled: false}), "left");
+});
