@@ -102,7 +102,8 @@ const STEPS = {
     ]);
     await takePicture(zoe, "phone_offers");
     await act(zoe, "records/courses", "Join the waiting list: Optics");
-    await expect(offers(zoe).last()).toContainText("On the waiting list");
+    for (const step of ["Leave", "Join"])
+      await act(zoe, "records/courses", `${step} the waiting list: Optics`);
     await node.cli(
       "submit",
       "--final",
@@ -112,8 +113,8 @@ const STEPS = {
       "reason=Moved",
     );
     await go(office, "home");
-    await expect(office.locator(".todo")).toContainText("Seats of students who have left");
-    await follow(office, "Seats of students who have left");
+    await expect(office.locator(".todo")).toContainText("Cancel the seats of those who have left");
+    await follow(office, "Cancel the seats of those who have left");
     await expect(office.locator("tr.record")).toHaveText([/Optics.*Tom Berg/]);
     await go(zoe, "home");
     await expect(ownRow(zoe, "Optics")).toContainText("Since");
@@ -271,7 +272,7 @@ const STEPS = {
     await node.cli(
       "as",
       INES,
-      JSON.stringify([{action: "sign_count", vote: "2", counts: [0, 2, 0], spoiled: 0}]),
+      JSON.stringify([{action: "sign_count", vote: "2", counts: [1, 1, 0], spoiled: 0}]),
     );
     await go(office, "records/votes/2");
     await click(office, "Sign the count");
@@ -286,6 +287,12 @@ const STEPS = {
     await expect(button(dialogOf(ivo), "Sign the count")).toHaveCount(0);
     await takePicture(ivo, "count_refused");
     await submit(office);
+    await see(office, "You have signed the count.");
+    await node.cli(
+      "as",
+      INES,
+      JSON.stringify([{action: "sign_count", vote: "2", counts: [0, 2, 0], spoiled: 0}]),
+    );
     await see(office, "Lind is elected.");
     await takePicture(office, "vote");
   },

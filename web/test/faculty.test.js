@@ -34,9 +34,9 @@ test("a student gets the button that can work", () => {
   assert.equal(find({waiting: 1}), "join_waiting_list");
   assert.equal(find({waiting: 100}), "full");
   assert.equal(find({deadline: 9}), "late");
-  assert.equal(find({}, {attempts: [{...earlier, isOpen: true}]}), "enrolled");
+  assert.equal(find({}, {attempts: [{...earlier, isOpen: true}]}), "ungraded");
   assert.equal(find({}, {attempts: [{...earlier, offer: "now"}]}), "enrolled");
   assert.equal(find({}, {attempts: [earlier, earlier, earlier]}), "noAttempt");
-  assert.equal(find({}, {waits: true}), "waiting");
+  assert.equal(find({}, {waits: true}), "leave_waiting_list");
   assert.equal(find({}, {isEnrolled: false}), "left");
 });

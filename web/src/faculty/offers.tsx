@@ -21,7 +21,14 @@ import {type Offer, type Standing, findStanding} from "./standing";
 
 /** The present term, and the user's own record. */
 export type Study = {term: Row<unknown>; student: Row<unknown>};
-type Line = {course: string; title: string; offer: Offer; standing: Standing; run: Row<unknown>};
+type Line = {
+  course: string;
+  title: string;
+  offer: Offer;
+  standing: Standing;
+  run: Row<unknown>;
+  place?: string;
+};
 
 const RUNS = "course_runs";
 
@@ -56,10 +63,10 @@ function useLines({term, student}: Study, course?: string): ReturnType<typeof us
           isOpen: readCell("results", one, "state") === "open",
           offer: textOf(readCell("results", one, "run")),
         }));
-      const waits = places.some((one) => readCell("waiting_places", one, "run") === run.key);
+      const place = places.find((one) => readCell("waiting_places", one, "run") === run.key)?.key;
       const offer = readOffer(run);
-      const standing = findStanding(offer, {isEnrolled, attempts, waits}, Date.now());
-      return {course: key, title: showValue(reference, key, titles), offer, standing, run};
+      const standing = findStanding(offer, {isEnrolled, attempts, waits: !!place}, Date.now());
+      return {course: key, title: showValue(reference, key, titles), offer, standing, run, place};
     });
   }
   const topics = [course ? `courses/${course}` : RUNS, `students/${student.key}`];
@@ -67,14 +74,17 @@ function useLines({term, student}: Study, course?: string): ReturnType<typeof us
 }
 
 function Step({line, student}: {line: Line; student: string}): VNode {
-  const {standing, course, title} = line;
+  const {standing, course, title, place} = line;
   if ("obstacle" in standing)
     return <span class="under">{t.faculty.standings[standing.obstacle]}</span>;
   const label = labelOf(standing.action);
+  const called = findFunction(standing.action)!;
   const open = (): void =>
     openActionOn(
-      {called: findFunction(standing.action)!, label, argument: "course", picked: {student}},
-      {collection: "courses", key: course, stored: {}, title},
+      place
+        ? {called, label, argument: "place"}
+        : {called, label, argument: "course", picked: {student}},
+      {collection: place ? "waiting_places" : "courses", key: place ?? course, stored: {}, title},
     );
   return (
     <Button label={`${label}: ${title}`} onClick={open}>

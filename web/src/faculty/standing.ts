@@ -9,16 +9,17 @@ export type Student = {
   attempts: {isOpen: boolean; offer: string}[];
   waits: boolean;
 };
-export type Obstacle = "enrolled" | "waiting" | "left" | "noAttempt" | "late" | "full";
-export type Standing = {action: "enrol_student" | "join_waiting_list"} | {obstacle: Obstacle};
+export type Obstacle = "enrolled" | "ungraded" | "left" | "noAttempt" | "late" | "full";
+export type Standing =
+  {action: "enrol_student" | "join_waiting_list" | "leave_waiting_list"} | {obstacle: Obstacle};
 
 const ATTEMPTS_MAX = 3;
 const WAITING_MAX = 100;
 
 export function findStanding(offer: Offer, student: Student, now: number): Standing {
-  if (student.attempts.some((one) => one.isOpen || one.offer === offer.key))
-    return {obstacle: "enrolled"};
-  if (student.waits) return {obstacle: "waiting"};
+  if (student.attempts.some((one) => one.offer === offer.key)) return {obstacle: "enrolled"};
+  if (student.waits) return {action: "leave_waiting_list"};
+  if (student.attempts.some((one) => one.isOpen)) return {obstacle: "ungraded"};
   if (!student.isEnrolled) return {obstacle: "left"};
   if (student.attempts.length >= ATTEMPTS_MAX) return {obstacle: "noAttempt"};
   if (now > offer.deadline) return {obstacle: "late"};

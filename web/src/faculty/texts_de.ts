@@ -6,7 +6,7 @@ const texts: FacultyTexts = {
     seats: "Freie Plätze",
     standings: {
       enrolled: "Angemeldet",
-      waiting: "Auf der Warteliste",
+      ungraded: "Ein früherer Versuch ist noch offen",
       left: "Nicht mehr immatrikuliert",
       noAttempt: "Kein Versuch mehr frei",
       late: "Die Frist ist abgelaufen",
@@ -15,7 +15,8 @@ const texts: FacultyTexts = {
     noOffers: "In diesem Semester wird noch kein Kurs angeboten.",
     notOffered: "Dieser Kurs findet in diesem Semester nicht statt.",
     youChose: (option) => `Sie haben abgestimmt: ${option}.`,
-    youVoted: "Sie haben abgestimmt. Ihre Wahl ist vertraulich, daher zeigt die Seite sie nicht.",
+    youVoted: "Sie haben vertraulich abgestimmt.",
+    youSigned: "Sie haben die Auszählung unterschrieben.",
     outcomes: {
       accepted: "Der Antrag ist angenommen.",
       rejected: "Der Antrag ist abgelehnt.",

@@ -4,7 +4,7 @@ const texts = {
     seats: "Free seats",
     standings: {
       enrolled: "Enrolled",
-      waiting: "On the waiting list",
+      ungraded: "An earlier attempt is still open",
       left: "Not a student any more",
       noAttempt: "No attempt left",
       late: "The deadline has passed",
@@ -13,7 +13,8 @@ const texts = {
     noOffers: "No course is offered yet in this term.",
     notOffered: "This course does not run in this term.",
     youChose: (option: string): string => `You have voted: ${option}.`,
-    youVoted: "You have voted. Your choice is confidential, so the page does not show it.",
+    youVoted: "You have voted confidentially.",
+    youSigned: "You have signed the count.",
     outcomes: {
       accepted: "The motion is accepted.",
       rejected: "The motion is rejected.",

@@ -27,6 +27,18 @@ function OwnBallot({vote, table}: {vote: string; table: string}): VNode | null {
   return data ? <Note kind="good" title={data} /> : null;
 }
 
+function OwnCount({vote}: {vote: string}): VNode | null {
+  const {data = []} = useQuery([`votes/${vote}`], (signal) =>
+    listPublicRows("signed_counts", {vote, teller: walletId.value!}, signal),
+  );
+  const {youSigned, secondTeller} = t.faculty;
+  return data.length > 0 ? (
+    <Note kind="good" title={youSigned}>
+      {secondTeller}
+    </Note>
+  ) : null;
+}
+
 function describeOutcome(vote: Row<unknown>): string {
   const winner = textOf(readCell("votes", vote, "winner"));
   return winner
@@ -43,9 +55,10 @@ export function addToVote(vote: Row<unknown>): RecordAdditions {
   const state = readCell("votes", vote, "state");
   const hasCounts = used !== "ballots" && state !== "open" && state !== "counting";
   const outcome = describeOutcome(vote);
+  const maySign = state === "counting" && mayCall("sign_count");
   return {
     omitted: ["no", "sign_count", unused, ...(hasCounts ? [] : ["signed_counts"])],
-    buttons: state === "counting" && mayCall("sign_count") && (
+    buttons: maySign && (
       <Button class="main" onClick={() => showDialog(<CountSheet vote={vote} />)}>
         {labelOf("sign_count")}
       </Button>
@@ -54,6 +67,7 @@ export function addToVote(vote: Row<unknown>): RecordAdditions {
       <div role="status">
         {outcome && <Note kind="good" title={outcome} />}
         <OwnBallot vote={vote.key} table={used} />
+        {maySign && <OwnCount vote={vote.key} />}
       </div>
     ),
   };
