@@ -48,11 +48,13 @@ function useLines({term, student}: Study, course?: string): ReturnType<typeof us
   const kept = useKeptTitles([reference]);
   const isEnrolled = readCell("students", student, "study_status") === "enrolled";
   async function load(signal: AbortSignal): Promise<Line[]> {
-    const [runs, results, places] = await Promise.all([
+    const [runs, results] = await Promise.all([
       listPublicRows(RUNS, {study_term: term.key, ...(course && {course})}, signal),
       listPublicRows("results", {student: student.key}, signal),
-      listPublicRows("waiting_places", {student: student.key}, signal),
     ]);
+    const places = runs.some((run) => readOffer(run).waiting > 0)
+      ? await listPublicRows("waiting_places", {student: student.key}, signal)
+      : [];
     const values = runs.map(({value}) => value);
     const titles = await readTitles([reference], values, {signal, kept: kept.current});
     return runs.map((run) => {
