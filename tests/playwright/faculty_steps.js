@@ -498,7 +498,7 @@ export const STEPS = {
   async "a late vote is refused, and the quorum and the majority decide"({admin}) {
     await go(admin, "records/votes/1");
     await see(admin, "Vote: The deadline of this vote has passed.");
-    await follow(admin, "To count");
+    await follow(admin, /^To count/);
     await expect(admin.locator("tr.record")).toHaveCount(3);
     for (const [number, state] of [
       [1, "accepted"],

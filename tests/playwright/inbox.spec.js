@@ -74,7 +74,7 @@ async function checkCatchingUp(page, node) {
   });
   // The page reads the status again when the node reports a change, such as that of its rights.
   const {wallet} = await node.get("/v1/status");
-  await node.cli("roles", wallet, "--give", "reads_others");
+  await node.cli("roles", wallet, "--give", "reads_others", "--new-role");
   await page.goto(`${node.url}/#home`);
   await expect(page.locator(".todo")).toContainText("has not caught up");
   await openInbox(page);

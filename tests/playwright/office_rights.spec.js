@@ -31,16 +31,11 @@ async function workAs(name, context, node, work) {
   await page.close();
 }
 
-/** The page does not propose a column that would replace stored values, so `chosen` names it. */
-async function checkImport(page, node, action, text, chosen) {
+async function checkImport(page, node, action, text) {
   await page.goto(`${node.url}/#import/${action}`);
   await page
     .locator("input[type=file]")
     .setInputFiles({name: "rows.csv", mimeType: "text/csv", buffer: Buffer.from(text)});
-  if (chosen) {
-    await expect(page.getByText(`would replace stored values: ${chosen}.`)).toBeVisible();
-    await page.getByRole("combobox", {name: chosen}).selectOption({label: chosen});
-  }
   await click(page, "Check the rows");
   page.on("dialog", (question) => question.accept());
 }
@@ -126,7 +121,7 @@ async function takePayments(page, node) {
   await paste(page, "Granted");
   await expect(dialog).toContainText("Status changes only by its steps. Your roles have none.");
 
-  await checkImport(page, node, "update_licence", "Licence no.,Status\nL010,Granted\n", "Status");
+  await checkImport(page, node, "update_licence", "Licence no.,Status\nL010,Granted\n");
   await expect(page.locator("main")).toContainText(
     `Changing Status from “Suspended” to “Granted” needs the role officer. ${ADVICE}`,
   );

@@ -109,8 +109,8 @@ export function RecordPicker(props: RecordPickerProps) {
       </li>)}
     </ul>
     <p class="hint" role="status">
-      {!isLoading && !rows.length && (data?.exact === null ? t.forms.unknownKey : hint)}{" "}
-      {!isLoading && !rows.length && <NotSearched count={data?.undecided}/>}
+      {!isLoading && !rows.length && (data?.exact === null ? t.forms.unknownKey : hint)}
+      {!isLoading && !rows.length && !!data?.undecided && <> <NotSearched count={data.undecided}/></>}
     </p>
   </div>;
 }

@@ -35,8 +35,10 @@ export async function checkChanges(source: Source, action: string): Promise<Chec
 export async function leaveOutOverwriting(source: Source): Promise<void> {
   if (source.error.value || !isListOfChanges(source)) return;
   const rows = await checkChanges(source, source.target.name);
-  const members = new Set(rows.flatMap(listReplaced));
-  source.overwriting = [...members].flatMap((member) => source.findColumns(`record.${member}`));
+  const paths = new Set(rows.flatMap(listReplaced).map((member) => `record.${member}`));
+  // Nobody could choose a fixed column again, such as one that only its steps change.
+  for (const {path, isFixed} of source.fields) if (isFixed) paths.delete(path);
+  source.overwriting = [...paths].flatMap((path) => source.findColumns(path));
   for (const column of source.overwriting) source.assign(column, "", false);
   if (source.overwriting.length > 0) await source.read();
 }
