@@ -3,7 +3,8 @@ from browser.devtools import Browser
 from browser.traffic import OWN_COURSE, Recorder, record_clerk, record_student
 from campus import Campus
 
-REQUESTS_MAX = {"sign-in": 35, "enrolment": 21, "idle": 1, "home after another's change": 0, "new wallet": 0,
+# An enrolment needs 10.  A slow machine asks more often whether it is saved.
+REQUESTS_MAX = {"sign-in": 35, "enrolment": 14, "idle": 1, "home after another's change": 0, "new wallet": 0,
                 "grid after another's change": 4}
 WALLETS, CROWD = 30, 1_000
 

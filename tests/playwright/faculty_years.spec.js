@@ -97,7 +97,7 @@ const STEPS = {
   async "a cancellation promotes the student who waits"({office, zoe, node}) {
     await go(zoe, "records/courses");
     await expect(offers(zoe)).toHaveText([
-      /Algebra.*Ivo.*29.*Enrolled/,
+      /Algebra.*Ivo.*29.*Cancel enrolment/,
       /Optics.*Join the waiting/,
     ]);
     await takePicture(zoe, "phone_offers");
@@ -186,7 +186,8 @@ const STEPS = {
     await expect(offers(zoe)).toHaveText([/Algebra.*Ines Duarte.*9.*Enrol/]);
     await expect(fact(zoe, "Credits")).toHaveCount(0);
     await takePicture(zoe, "phone_course");
-    await act(zoe, "records/courses/C1", "Enrol: Algebra");
+    for (const step of ["Enrol", "Cancel enrolment", "Enrol"])
+      await act(zoe, "records/courses/C1", `${step}: Algebra`);
     await act(office, "records/courses/C3", "Offer", {}, "Enrol until is missing");
     await send(node, {action: "offer_course", course: "C3"});
     await go(office, "home");

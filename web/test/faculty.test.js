@@ -37,6 +37,9 @@ test("a student gets the button that can work", () => {
   assert.equal(find({}, {attempts: [{...earlier, isOpen: true}]}), "ungraded");
   assert.equal(find({}, {attempts: [{...earlier, offer: "now"}]}), "enrolled");
   assert.equal(find({}, {attempts: [earlier, earlier, earlier]}), "noAttempt");
+  const open = {attempts: [{isOpen: true, offer: "now"}]};
+  assert.equal(find({}, open), "cancel_enrolment");
+  assert.equal(find({deadline: 9}, open), "enrolled");
   assert.equal(find({}, {waits: true}), "leave_waiting_list");
   assert.equal(find({}, {isEnrolled: false}), "left");
 });

@@ -95,7 +95,7 @@ def record_student(campus: Campus, browser: Browser, recorder: Recorder, idle_se
     recorder.record("sign-in", page, lambda: (page.open_wallet(IVO.wallet_file), page.see("Course C2", ".own-record")))
     recorder.record("course", page, open_course)
     time.sleep(NARROWING_SECONDS)
-    recorder.record("enrolment", page, lambda: (page.click("Enrol"), page.see("Student S1", "main")))
+    recorder.record("enrolment", page, lambda: (page.click("Enrol"), page.see("Cancel enrolment", "main")))
     recorder.record("course after another's change", page, enrol_another)
     recorder.record("home", page, go_home)
     time.sleep(NARROWING_SECONDS)

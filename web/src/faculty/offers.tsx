@@ -27,7 +27,9 @@ type Line = {
   offer: Offer;
   standing: Standing;
   run: Row<unknown>;
+  /** The keys of her place on the waiting list, and of her last attempt. */
   place?: string;
+  result?: string;
 };
 
 const RUNS = "course_runs";
@@ -59,16 +61,23 @@ function useLines({term, student}: Study, course?: string): ReturnType<typeof us
     const titles = await readTitles([reference], values, {signal, kept: kept.current});
     return runs.map((run) => {
       const key = textOf(readCell(RUNS, run, "course"));
-      const attempts = results
-        .filter((one) => readCell("results", one, "course") === key)
-        .map((one) => ({
-          isOpen: readCell("results", one, "state") === "open",
-          offer: textOf(readCell("results", one, "run")),
-        }));
+      const own = results.filter((one) => readCell("results", one, "course") === key);
+      const attempts = own.map((one) => ({
+        isOpen: readCell("results", one, "state") === "open",
+        offer: textOf(readCell("results", one, "run")),
+      }));
       const place = places.find((one) => readCell("waiting_places", one, "run") === run.key)?.key;
       const offer = readOffer(run);
       const standing = findStanding(offer, {isEnrolled, attempts, waits: !!place}, Date.now());
-      return {course: key, title: showValue(reference, key, titles), offer, standing, run, place};
+      return {
+        course: key,
+        title: showValue(reference, key, titles),
+        offer,
+        standing,
+        run,
+        place,
+        result: own.at(-1)?.key,
+      };
     });
   }
   const topics = [course ? `courses/${course}` : RUNS, `students/${student.key}`];
@@ -76,18 +85,20 @@ function useLines({term, student}: Study, course?: string): ReturnType<typeof us
 }
 
 function Step({line, student}: {line: Line; student: string}): VNode {
-  const {standing, course, title, place} = line;
+  const {standing, course, title, place, result} = line;
   if ("obstacle" in standing)
     return <span class="under">{t.faculty.standings[standing.obstacle]}</span>;
   const label = labelOf(standing.action);
   const called = findFunction(standing.action)!;
+  const [argument, collection, key] =
+    standing.action === "cancel_enrolment"
+      ? ["result", "results", result!]
+      : place
+        ? ["place", "waiting_places", place]
+        : ["course", "courses", course];
+  const picked = argument === "course" ? {student} : undefined;
   const open = (): void =>
-    openActionOn(
-      place
-        ? {called, label, argument: "place"}
-        : {called, label, argument: "course", picked: {student}},
-      {collection: place ? "waiting_places" : "courses", key: place ?? course, stored: {}, title},
-    );
+    openActionOn({called, label, argument, picked}, {collection, key, stored: {}, title});
   return (
     <Button label={`${label}: ${title}`} onClick={open}>
       {label}

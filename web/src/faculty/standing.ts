@@ -10,14 +10,16 @@ export type Student = {
   waits: boolean;
 };
 export type Obstacle = "enrolled" | "ungraded" | "left" | "noAttempt" | "late" | "full";
-export type Standing =
-  {action: "enrol_student" | "join_waiting_list" | "leave_waiting_list"} | {obstacle: Obstacle};
+type Action = "enrol_student" | "cancel_enrolment" | "join_waiting_list" | "leave_waiting_list";
+export type Standing = {action: Action} | {obstacle: Obstacle};
 
 const ATTEMPTS_MAX = 3;
 const WAITING_MAX = 100;
 
 export function findStanding(offer: Offer, student: Student, now: number): Standing {
-  if (student.attempts.some((one) => one.offer === offer.key)) return {obstacle: "enrolled"};
+  const own = student.attempts.findLast((one) => one.offer === offer.key);
+  if (own?.isOpen && now <= offer.deadline) return {action: "cancel_enrolment"};
+  if (own) return {obstacle: "enrolled"};
   if (student.waits) return {action: "leave_waiting_list"};
   if (student.attempts.some((one) => one.isOpen)) return {obstacle: "ungraded"};
   if (!student.isEnrolled) return {obstacle: "left"};
