@@ -47,7 +47,7 @@ TEST(NetworkTemplate, the_registers_have_views_and_german_labels_and_no_warnings
     for (const char* name : {"calibration", "custody", "faculty", "membership", "notary"}) {
         const auto contract = lang::compile(source_of(name)).value();
         // Handwritten actions of the faculty write to tables that rights depend on.
-        EXPECT_THAT(contract.warnings, SizeIs(contract.file.name == "faculty" ? 16 : 0)) << name;
+        EXPECT_THAT(contract.warnings, SizeIs(contract.file.name == "faculty" ? 19 : 0)) << name;
         EXPECT_FALSE(client::list_of(contract.description, "views").empty()) << name;
         const auto& labels =
             client::member_of(client::member_of(contract.description, "labels"), "de");

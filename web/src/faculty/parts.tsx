@@ -8,8 +8,15 @@ import {addToVote} from "./vote";
 
 /** In a term, these belong to its offer.  The course has only the values that an offer begins with. */
 const REPLACED_BY_OFFER = [
-  ...["teacher", "credits", "enrol_until", "capacity", "taken"],
-  ...["course_runs", "results", "enrol_student", "join_waiting_list"],
+  "teacher",
+  "credits",
+  "enrol_until",
+  "capacity",
+  "taken",
+  "course_runs",
+  "results",
+  "enrol_student",
+  "join_waiting_list",
 ];
 
 /** Before the first term, a student enrols on the usual page of a course. */
