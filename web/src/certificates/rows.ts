@@ -76,7 +76,9 @@ export class CertificateWording {
     };
     const pattern = this.findTitle(this.kind.collection);
     const names = [...pattern.matchAll(PLACEHOLDER)].map(([, name]) => name);
-    return names.length > 0 && names.every(writePart)
+    // Otherwise nothing on the paper would tell two namesakes apart.
+    const showsKey = keys.every((key) => shown.some(({name, via}) => !via && name === key));
+    return showsKey && names.length > 0 && names.every(writePart)
       ? pattern.replace(PLACEHOLDER, (_, name: string) => writePart(name))
       : this.nameRecord(record);
   }
