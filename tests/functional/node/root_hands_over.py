@@ -21,7 +21,7 @@ def list_files_of_root():
 
 
 node.start("--alone")
-pin = f"{node.head()['height']}.{node.head()['head']}"
+pin = "{height}.{head}".format(**node.head())
 node.kill(signal.SIGTERM)
 assert list_files_of_root() == [] and (node.home / "blocks.log").exists()
 node.cli("chain", "pin", pin)
