@@ -8,7 +8,7 @@ import {effect} from "@preact/signals";
 import {type Wallet, copyWalletFile, openWallet} from "jotchain";
 import {randomBytes, toBase64url} from "jotchain/encoding";
 import {hasStatus} from "jotchain/errors";
-import {offlineSince} from "../state/events";
+import {watch} from "../state/events";
 import {client, reopeners, walletId} from "../state/session";
 import {loadPageStyles} from "../ui/styles";
 import {showCover} from "./cover";
@@ -229,7 +229,7 @@ addEventListener(
 );
 // She has signed out, or the node has revoked the token, the wallet or its key.
 walletId.subscribe((wallet) => wallet || end());
-offlineSince.subscribe((since) => since || void keepSecretInTurn());
+watch([":back"], keepSecretInTurn);
 // She has removed her file or her passkey from this browser.
 effect(() => {
   const wallet = walletId.value;

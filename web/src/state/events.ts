@@ -8,6 +8,7 @@ import {sleep} from "jotchain/time";
  * of this record, or of one that refers to it.  All other topics begin with a colon:
  *
  * - `:block`, `:final`, `:attention` and `:transaction` are the events with these names.
+ * - `:back` says that the stream was interrupted, so the node may have restarted.
  * - `:wallet` is a change of the user's own wallet.
  * - `:values` says that private values have arrived or were deleted.  `:delivered` does so only
  *   after a list has lacked one.

@@ -100,7 +100,7 @@ async function listenToTopics(wallet: string | undefined, stream: AbortControlle
   function onState(state: string): void {
     if (state === "open") notify(dueAtOpen);
     if (state !== "reconnecting") return;
-    dueAtOpen &&= [":status", ":transaction"];
+    dueAtOpen &&= [":status", ":transaction", ":back"];
     notify([":status"]); // This finds out whether the node still answers.
   }
   const {signal} = stream;
