@@ -6,7 +6,6 @@ The script serves a browser as usual_register.py does.  office.json has their ac
 import json
 import os
 import pathlib
-from urllib.request import Request, urlopen
 
 from archives import unpack
 from browser.office import ANNA, INES, IVO
@@ -21,9 +20,7 @@ if __name__ == "__main__":
     cache_passphrase_keys()
     os.chdir(unpack(RELEASE, FOLDER / "released", "register"))
     node = Setup("office", "--no-open", "--alone", "--template", "club.jot", "--recovery-sheet", FOLDER / "sheet")
-    choices = {"name": "Harbour Club", "closed": True, "token": ANNA.registration_request(ANNA.name)}
-    headers = {"Authorization": f"Bearer {node.address.rpartition('/')[2]}", "Content-Type": "application/json"}
-    urlopen(Request(f"{node.api}/setup", json.dumps(choices).encode(), headers), timeout=300).close()
+    node.create(name="Harbour Club", closed=True, token=ANNA.registration_request(ANNA.name))
     wait_until_readable(node.wait_until_ready())
     node.cli("wallet", "import", ANNA.file, "--wallet", "anna")
     sign_in(node, ANNA).submit_and_follow(*(

@@ -12,7 +12,6 @@ import secrets
 import uuid
 from collections.abc import Iterator
 from typing import Any
-from urllib.request import Request, urlopen
 
 from browser.office import ANNA
 from browser.terminal import Setup
@@ -44,9 +43,7 @@ class PermitOffice:
         pathlib.Path("permits.jot").write_text(SOURCE)
         self.node = node = Setup("office", "--no-open", "--alone", "--template", "permits.jot",
                                  "--recovery-sheet", pathlib.Path("sheet").resolve())
-        choices = {"name": "Town", "closed": True, "token": ANNA.registration_request(ANNA.name)}
-        headers = {"Authorization": f"Bearer {node.address.rpartition('/')[2]}", "Content-Type": "application/json"}
-        urlopen(Request(f"{node.api}/setup", json.dumps(choices).encode(), headers), timeout=300).close()
+        node.create(name="Town", closed=True, token=ANNA.registration_request(ANNA.name))
         wait_until_readable(node.wait_until_ready(), "licences")
         self.anna = sign_in(node, ANNA)
         self.keys = [f"L{number}" for number in range(1, licences + 1)]

@@ -28,6 +28,7 @@ namespace {
 
 constexpr int kFirstPort = 6881;
 constexpr int kLastPort = 6891;
+constexpr int kAttemptsForAnyPort = 5;
 
 /// With the usual limit of 1,024, connections could leave no descriptor for the files of the node.
 void raise_descriptor_limit() {
@@ -116,7 +117,10 @@ std::unique_ptr<lt::session> open_session(const SwarmOptions& options) {
     raise_descriptor_limit();
     const int first = options.port == 0 ? kFirstPort : std::max(options.port, 0);
     const int last = options.port == 0 ? kLastPort : first;
-    for (int port = first; port <= last; ++port) {
+    // The kernel chooses a port that is free for TCP, but libtorrent needs it for UDP too.
+    const int attempts = options.port < 0 ? kAttemptsForAnyPort : last - first + 1;
+    for (int attempt = 0; attempt < attempts; ++attempt) {
+        const int port = std::min(first + attempt, last);
         const auto usable =
             is_wildcard(options.listen) ? find_common_port(options.listen, port) : port;
         if (!usable) continue;

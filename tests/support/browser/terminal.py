@@ -1,8 +1,12 @@
 """Runs the commands that open a page: `jotchain login --browser` and `jotchain setup`."""
 import atexit
+import json
+import pathlib
 import re
 import subprocess
 import uuid
+from urllib.error import HTTPError
+from urllib.request import Request, urlopen
 
 from harness import ENV, FOLDER, JOTCHAIN, Node, wait_for
 
@@ -39,3 +43,11 @@ class Setup(Node):
              "--api-rate", "0", "--json", *arguments], env=env, stdout=self.log, stderr=self.log)
         link = wait_for("the link", lambda: self.event("setup"))["link"]
         self.api, self.address = re.fullmatch(r"(.*)/(#.*)", link).groups()
+
+    def create(self, **choices):
+        """Sends what the page would send, and returns when the node listens."""
+        headers = {"Authorization": f"Bearer {self.address.rpartition('/')[2]}", "Content-Type": "application/json"}
+        try:
+            urlopen(Request(f"{self.api}/setup", json.dumps(choices).encode(), headers), timeout=300).close()
+        except HTTPError as error:
+            raise AssertionError(error.read(), pathlib.Path(self.log.name).read_text()) from error

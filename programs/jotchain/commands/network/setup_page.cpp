@@ -82,14 +82,15 @@ std::unique_ptr<http::HttpServer> serve_local_page(SetupOptions& options, Json c
     return reservation;
 }
 
-/// Keeps the data directory locked, and the page's link and the node's port reserved, until the
-/// page has done its work.  The server outlives it.
+/// Keeps the data directory locked, and the page's link reserved, until the page has done its work.
+/// The server outlives it.
 class SetupSession {
   public:
     /// What the node needs to start.
     struct Outcome {
         http::Respond respond;  // to the page; null if none is open
-        std::optional<wire::Magnet> link = {};
+        std::optional<wire::Magnet> link;
+        std::unique_ptr<http::HttpServer> reservation;  // of the node's port, if that is local
     };
 
     /// Sets the passphrase for the node, and later its port.
@@ -108,7 +109,7 @@ class SetupSession {
         for (;;) {
             const auto request = server_->wait_for_request();
             if (request && try_request(*request, [&] { write_network(offers, request->body); }))
-                return {request->respond};
+                return {request->respond, std::nullopt, std::move(reservation_)};
         }
     }
 
@@ -131,8 +132,9 @@ class SetupSession {
         }
         // An open page sees the admission within a second, and then asks for the node's address.
         for (int second = 0; second < 3; ++second)
-            if (const auto request = server_->wait_for_request()) return {request->respond, link};
-        return {nullptr, link};
+            if (const auto request = server_->wait_for_request())
+                return {request->respond, link, std::move(reservation_)};
+        return {nullptr, link, std::move(reservation_)};
     }
 
   private:
@@ -259,6 +261,7 @@ void create_and_run(SetupOptions options, const std::function<void()>& when_read
     running.node.mine = true;
     running.node.before_listening = [&] {
         if (server) server->stop_listening();
+        outcome.reservation.reset();
     };
     running.node.when_ready = [&] {
         std::filesystem::remove(options.node.common.home + '/' + setup::kJoiningFile);
@@ -271,7 +274,15 @@ void create_and_run(SetupOptions options, const std::function<void()>& when_read
     };
     if (outcome.link)
         for (const auto& tracker : outcome.link->trackers) running.node.trackers.push_back(tracker);
-    run_node(std::move(running), outcome.link ? &*outcome.link : nullptr);
+    try {
+        run_node(std::move(running), outcome.link ? &*outcome.link : nullptr);
+    } catch (...) {
+        if (outcome.respond)
+            outcome.respond(
+                api::problem(500, "Internal Server Error",
+                             "The node has not started. The output of `jotchain setup` says why."));
+        throw;
+    }
 }
 
 }  // namespace programs
