@@ -27,7 +27,10 @@ test("a clerk works, and a visitor sees a whole gallery", async ({
   await page.getByRole("button", {name: "Switch on", exact: true}).click();
   const gallery = await page.getByRole("link", {name: "Open the page"}).getAttribute("href");
   const visitor = await browser.newPage({viewport: {width: 1600, height: 20000}});
+  const refused = [];
+  visitor.on("response", (one) => one.ok() || refused.push(`${one.status()} ${one.url()}`));
   await visitor.goto(gallery);
+  expect(refused.filter((line) => line.includes(gallery))).toEqual([]);
   const protocol = () => performance.getEntriesByType("navigation")[0].nextHopProtocol;
   expect(await visitor.evaluate(protocol)).toBe("h2");
   const countShown = () => [...document.images].filter((image) => image.naturalWidth > 0).length;
