@@ -39,6 +39,7 @@ async function runPhase(name, count, rate, task) {
     await sleep(start + (index + 1) / rate - readSeconds());
   }
   figures[`${name}: cores of the node`] = (readProcessorSeconds() - used) / (readSeconds() - start);
+  figures[`${name}: answers per second`] = countAnswers(200) / (readSeconds() - start);
   const {user, system} = process.cpuUsage(own);
   figures[`${name}: cores of the replay`] = (user + system) / 1e6 / (readSeconds() - start);
   await Promise.race([Promise.all(running), sleep(WAIT_SECONDS_MAX)]);
@@ -111,10 +112,16 @@ figures["enrolments, 99th percentile, s"] = sorted[Math.floor(0.99 * sorted.leng
 figures["memory before the overload, MiB"] = readMemory();
 
 let isOverloaded = true;
-const readers = students.map(async (tab) => {
+/** @param {Tab} tab */
+async function readWithoutPause(tab) {
   const requests = plan.steps.home.filter((/** @type {any} */ one) => !one.target.includes("/events"));
   while (isOverloaded) await tab.send(requests);
-});
+}
+// If a tenth of the readers gets as many answers as all do, they are ten times too many.
+const tenth = students.length / 10;
+const readers = students.slice(0, tenth).map(readWithoutPause);
+await runPhase("a tenth of the overload", plan.seconds / 3, 1, () => enrol(chooseNext()));
+readers.push(...students.slice(tenth).map(readWithoutPause));
 const delays = await runPhase("overload", plan.seconds / 3, 1, () => enrol(chooseNext()));
 figures["overload: slowest enrolment, s"] = Math.max(0, ...delays.filter(Number.isFinite));
 figures["memory in the overload, MiB"] = readMemory();

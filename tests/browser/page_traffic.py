@@ -3,14 +3,16 @@ from browser.devtools import Browser
 from browser.traffic import OWN_COURSE, Recorder, record_clerk, record_student
 from campus import Campus
 
-# An enrolment needs 10.  A slow machine asks more often whether it is saved.
-REQUESTS_MAX = {"sign-in": 35, "enrolment": 14, "idle": 1, "home after another's change": 0, "new wallet": 0,
+REQUESTS_MAX = {"sign-in": 35, "enrolment": 12, "idle": 1, "home after another's change": 0, "new wallet": 0,
                 "grid after another's change": 4}
 WALLETS, CROWD = 30, 1_000
 
 campus, recorder = Campus(WALLETS, with_results=6), Recorder()
 student = record_student(campus, Browser(), recorder, idle_seconds=30)
 clerk = record_clerk(campus, Browser(), recorder)
+# On a slow machine, the page repeats its wait for the transaction.  That counts once.
+waits = [one for one in recorder.steps["enrolment"] if "wait=saved" in one["target"]]
+recorder.steps["enrolment"] = [one for one in recorder.steps["enrolment"] if one not in waits[1:]]
 for step, most in REQUESTS_MAX.items():
     print(step, recorder.count(step))
     assert recorder.count(step) <= most, recorder.steps[step]

@@ -47,6 +47,10 @@ TEST(JobQueue, limits_each_priority_separately) {
     EXPECT_EQ(run_letters({.name = "test", .jobs_per_client_max = 2}, "aaab"), "aab");
 }
 
+TEST(JobQueue, takes_only_the_first_job_of_a_client_while_it_is_crowded) {
+    EXPECT_EQ(run_letters({.name = "test", .crowded_jobs = 2}, "aaabbc"), "aabc");
+}
+
 TEST(JobQueue, stops_the_jobs_of_all_threads_and_begins_no_others) {
     std::latch running{2};
     JobQueue queue{{.name = "test", .threads = 2}};
