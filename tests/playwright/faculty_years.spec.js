@@ -118,7 +118,9 @@ const STEPS = {
     await expect(office.locator("tr.record")).toHaveText([/Optics.*Tom Berg/]);
     await go(zoe, "home");
     await expect(ownRow(zoe, "Optics")).toContainText("Since");
-    await act(office, resultOf("C2", "S2", 1), "Cancel enrolment");
+    await office.locator("tr.record th a").first().click();
+    await click(office.locator(".head"), "Cancel enrolment");
+    await submit(office);
     await expect(ownRow(zoe, "Optics")).toHaveText([/State: open/]);
     await click(zoe, "Mark as seen");
     await expect(zoe.locator(".own-record .pill")).toHaveCount(0);
@@ -296,6 +298,22 @@ const STEPS = {
     );
     await see(office, "Lind is elected.");
     await takePicture(office, "vote");
+  },
+
+  async "a teller signs a choice that was never delivered as spoiled"({office, node}) {
+    await send(node, {...VOTE, subject: "Budget", ballot_kind: "confidential"});
+    const ballot = JSON.stringify([{action: "cast_confidential_vote", vote: "3", choice: "A"}]);
+    await node.cli("as", IVO, ballot);
+    await node.cli("withhold", INES, ballot);
+    await go(office, "records/votes/3");
+    await click(office, "Sign the count");
+    await expect(dialogOf(office).locator(".facts")).toHaveText(/for1.*Spoiled0Never delivered1/);
+    await expect(button(dialogOf(office), "Sign the count")).toBeDisabled();
+    await dialogOf(office).getByLabel("never delivered as spoiled").check();
+    await submit(office);
+    const count = {action: "sign_count", vote: "3", counts: [1, 0, 0], spoiled: 1};
+    await node.cli("as", INES, JSON.stringify([count]));
+    await see(office, "The motion is accepted.");
   },
 
   async "a revoked teacher and voter needs attention, and Rights words the search"({

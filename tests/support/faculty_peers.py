@@ -1,9 +1,11 @@
 """Two peers of a closed network with the template `faculty`, its people, and no records.  It serves a browser as
 usual_register.py does.  The file `second_url` has the address of the second peer.  The command `as NAME ACTIONS`
-submits a list of actions for a person, and `grade NAME KEY CHANGES` changes a result."""
+submits a list of actions for a person, and `grade NAME KEY CHANGES` changes a result.  `withhold NAME ACTIONS` sends
+no private values."""
 import functools
 import json
 import os
+from unittest.mock import patch
 
 from browser.attachments import write_png
 from browser.office import ANNA, Person, create_office
@@ -26,6 +28,9 @@ class FirstPeer(Node):
         verb, *rest = map(str, arguments)
         if verb == "as":
             sign_in(self, PEOPLE[rest[0]]).submit_and_follow(*json.loads(rest[1]))
+        elif verb == "withhold":
+            with patch("jotchain.transactions.join_sd_jwt", lambda token, _: token):
+                self.cli("as", *rest)
         elif verb == "grade":
             sign_in(self, PEOPLE[rest[0]]).update("results", rest[1], json.loads(rest[2]))
         else:
