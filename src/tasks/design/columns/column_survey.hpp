@@ -85,6 +85,7 @@ struct ColumnSurvey {
     std::string unit = {};  // or the currency that its numbers or its header show
     std::optional<ColumnDropDown> drop_down = {};
     std::vector<sheets::CellFormula> formulas = {};  // each different one of the records
+    bool has_total = false;                          // a formula below it adds it up
     bool counts_percent = false;                     // see tables::kPercentLabel
 
     std::size_t codes = 0;           // cells that could be ids, unlike names

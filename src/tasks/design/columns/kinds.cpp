@@ -29,6 +29,7 @@ std::optional<Kind> guess_value_kind(const ColumnSurvey& column, std::size_t cel
 }
 
 Kind guess_kind(const ColumnSurvey& column, bool is_public) {
+    if (column.filled == 0 && column.has_total) return Kind::decimal;
     if (const auto kind = guess_value_kind(column, column.filled);
         kind && !column.doubts.contains(*kind))
         return *kind;

@@ -198,11 +198,42 @@ class FormulaProposer {
                            base::Json::object({{"inputs", inputs}}));
     }
 
+    /// Columns that are still empty have become texts.  If the formula needs numbers, they get the
+    /// type of its other numbers.
+    void retype_empty_inputs(ColumnPlace place, const TranslatedFormula& formula) {
+        const auto& own = find_column(place).member;
+        const auto is_valid = [&] {
+            return design_formula(formula.text, {.name = own.name}, list_tables(&own, nullptr),
+                                  proposed_[place.sheet].collection, std::nullopt)
+                .has_value();
+        };
+        const auto has_kind = [&](Kind kind) {
+            return std::ranges::any_of(formula.inputs, [&](ColumnPlace input) {
+                return find_column(input).member.kind == kind;
+            });
+        };
+        const auto kind =
+            has_kind(Kind::integer) && !has_kind(Kind::decimal) ? Kind::integer : Kind::decimal;
+        std::map<ColumnPlace, ProposedColumn> empty;
+        for (const auto input : formula.inputs)
+            if (const auto& survey = surveys_[input.sheet];
+                !proposed_[input.sheet].is_registered && survey.columns[input.column].filled == 0 &&
+                find_column(input).type.kind == Kind::string && !find_column(input).member.is_key &&
+                choices_.of(survey.name).of(input.column).type.empty())
+                empty.emplace(input, find_column(input));
+        if (empty.empty() || is_valid()) return;
+        for (const auto& [input, before] : empty)
+            find_column(input).member.kind = find_column(input).type.kind = kind;
+        if (is_valid()) return;
+        for (const auto& [input, before] : empty) find_column(input) = before;
+    }
+
     tables::Remark make_computed(ColumnPlace place, const UsualFormula& usual) {
         const auto& formula = usual.translated;
         const auto& survey = surveys_[place.sheet];
         const auto& collection = proposed_[place.sheet].collection;
         auto& column = find_column(place);
+        retype_empty_inputs(place, formula);
         auto member = design_formula(formula.text, {.name = column.member.name},
                                      list_tables(&column.member, nullptr), collection,
                                      find_format_decimals(survey, place.column));
