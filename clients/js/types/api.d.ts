@@ -400,6 +400,10 @@ export interface components {
             sign?: components["schemas"]["DesignSignOff"];
             /** @description Whether private columns can get choices, and drop-downs a table. The caller must let the user confirm all `choices`, because they become public. */
             drop_downs?: boolean;
+            /** @description Whether the user sees a picture of each sheet. Rows after the end of a table then stay records if they fit its columns. */
+            pictures?: boolean;
+            /** @description The label of the column that `headings` become. */
+            heading_label?: string;
             /** @description Whether only a dense series, such as INV-1001 to INV-1160, becomes a key without a question. New records then continue it. By default, the headers suggest the keys. */
             keys_by_values?: boolean;
             /** @description The label of a running number. */
@@ -649,6 +653,7 @@ export interface components {
             range?: string;
             /** @description The first 5 records. Long cells are cut. */
             sample?: string[][];
+            picture?: components["schemas"]["SheetPicture"];
             /** @description The first 1,000 rows that do not look like the records. */
             odd_rows?: components["schemas"]["DesignOddRow"][];
             left_out: boolean;
@@ -688,6 +693,12 @@ export interface components {
             keep_rows?: number[];
             /** @description Further rows that are no records. */
             omit_rows?: number[];
+            /** @description Each of these rows begins a further table. Without a header of its own, it has that of this one. */
+            new_tables?: number[];
+            /** @description Rows whose texts become a column of the records below them. */
+            headings?: number[];
+            /** @description The picture has 200 further rows below each of the first 20. */
+            unfold_rows?: number[];
             date_order?: string;
             decimal_mark?: string;
             /** @description Whether a running number is the key, unless a column is chosen. It needs protocol version 3. */
@@ -1019,7 +1030,39 @@ export interface components {
             column: number;
             text: string;
         };
+        /** @description What becomes of the rows of a sheet. Of more than 200 filled rows, it has those at the ends, and up to 1,000 beside gaps and doubts. */
+        SheetPicture: {
+            tables: components["schemas"]["SheetPictureTable"][];
+            rows: components["schemas"]["SheetPictureRow"][];
+        };
+        /** @description Rows count from 1, and columns from 0. */
+        SheetPictureTable: {
+            name: string;
+            /** @description The table from which it was split with `new_tables`, or else its own name. */
+            origin: string;
+            first_row: number;
+            last_row: number;
+            first_column: number;
+            last_column: number;
+        };
+        SheetPictureRow: {
+            row: number;
+            /** @description Each is cut to 120 bytes. */
+            cells: string[];
+            /** @description The number of filled rows between this one and the one before it. */
+            folded: number;
+            /** @description One for each table in which the row has a cell. */
+            marks: components["schemas"]["SheetPictureMark"][];
+        };
+        SheetPictureMark: {
+            /** @description An index in `tables`. */
+            table: number;
+            /** @enum {string} */
+            role: "record" | "header" | "heading" | "left_out";
+            doubt?: components["schemas"]["ImportRemark"];
+        };
         ImportLayout: {
+            picture?: components["schemas"]["SheetPicture"];
             /** @enum {string} */
             format: "csv" | "xlsx" | "ods";
             encoding: string;
@@ -1060,6 +1103,12 @@ export interface components {
             no_header?: boolean;
             range?: string;
             omit_rows?: string;
+            /** @description Rows that are records, although they look like totals or notes. */
+            keep_rows?: string;
+            /** @description Rows whose texts become the column Heading of the records below them. */
+            headings?: string;
+            /** @description With this list, the layout has a picture if a cell is left out. It has 200 further rows below each of the first 20. */
+            unfold_rows?: number[];
             maps?: string[];
             round?: string[];
             empty_misfits?: string[];
@@ -3567,6 +3616,10 @@ export type ImportChange = components['schemas']['ImportChange'];
 export type ImportChoice = components['schemas']['ImportChoice'];
 export type ImportColumn = components['schemas']['ImportColumn'];
 export type ImportEdit = components['schemas']['ImportEdit'];
+export type SheetPicture = components['schemas']['SheetPicture'];
+export type SheetPictureTable = components['schemas']['SheetPictureTable'];
+export type SheetPictureRow = components['schemas']['SheetPictureRow'];
+export type SheetPictureMark = components['schemas']['SheetPictureMark'];
 export type ImportLayout = components['schemas']['ImportLayout'];
 export type ImportLine = components['schemas']['ImportLine'];
 export type ImportNote = components['schemas']['ImportNote'];

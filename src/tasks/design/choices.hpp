@@ -34,9 +34,12 @@ struct SheetChoices {
     std::string role = {};   // that may write, instead of that of the register
     std::string range = {};  // such as A1:D40
     bool lacks_header = false;
-    std::set<int> kept_rows = {};     // they are records, even if they are odd
-    std::set<int> omitted_rows = {};  // they are none, even if they look so
-    bool joins_siblings = false;      // it becomes one table with the sheets that have its columns
+    std::set<int> kept_rows = {};      // they are records, even if they are odd
+    std::set<int> omitted_rows = {};   // they are none, even if they look so
+    bool joins_siblings = false;       // it becomes one table with the sheets that have its columns
+    std::set<int> new_tables = {};     // each of these rows begins a further table
+    std::set<int> headings = {};       // their texts become a column
+    std::set<int> unfolded_rows = {};  // see tables/layout/sheet_picture.hpp
 
     [[nodiscard]] ColumnChoices of(std::size_t column) const {
         const auto found = columns.find(column);
@@ -94,6 +97,10 @@ struct Choices {
     /// Only a dense series becomes a key without a question, and the contract continues it.
     /// Scripts rely on the keys that the headers suggest, so this is no default.
     bool finds_keys_by_values = false;
+    /// The user sees a picture of each sheet, so rows after the end of a table stay if they fit.
+    bool keeps_doubtful_rows = false;
+    bool wants_pictures = false;
+    std::string heading_label = {};  // of the column that headings become
 
     [[nodiscard]] const SheetChoices& of(const std::string& sheet) const {
         const auto found = sheets.find(sheet);

@@ -44,6 +44,16 @@ std::optional<sheets::CellFormula> limit_to_records(const sheets::CellFormula& f
                                sheets::move_formula(formula.text, rows[0] - formula.row, 0), rows};
 }
 
+void find_column_totals(const sheets::Sheet& whole, SheetSurvey& survey) {
+    const tables::Area area{whole.rows, survey.range};
+    for (std::size_t index = 0; index < survey.columns.size(); ++index)
+        survey.columns[index].has_total = survey.has_column(index) &&
+                                          whole.formulas.contains(index) &&
+                                          std::ranges::any_of(area.rows, [index](sheets::Row row) {
+                                              return row[index].origin == sheets::CellOrigin::total;
+                                          });
+}
+
 std::size_t count_own_columns(const SheetSurvey& survey) {
     return survey.columns.size() -
            std::min<std::size_t>(survey.columns.size(), survey.range.first_column);
@@ -193,8 +203,16 @@ class FileSurveyor {
             main.notes.insert(main.notes.begin(), extras.begin(), extras.end());
             survey_columns(whole.sheet, main);
         }
-        for (const auto& named : std::span{blocks.named}.subspan(1))
+        std::vector pictured{picture_table(blocks.named[0], main)};
+        for (const auto& named : std::span{blocks.named}.subspan(1)) {
             blocks_.push_back(survey_other_block(whole.sheet, named, main.is_left_out));
+            pictured.push_back(picture_table(named, blocks_.back()));
+        }
+        if (!choices_.wants_pictures) return;
+        main.picture = std::make_shared<tables::SheetPicture>(
+            tables::draw_sheet(whole.sheet.rows, pictured, choices_.of(main.name).unfolded_rows));
+        for (auto& block : std::span{blocks_}.last(pictured.size() - 1))
+            block.picture = main.picture;
     }
 
     SheetSurvey survey_other_block(const sheets::Sheet& sheet, const NamedBlock& named,
@@ -208,7 +226,7 @@ class FileSurveyor {
         } else {
             survey_records(sheet, named, false, survey);
             survey_columns(sheet, survey);
-            survey.title = choose_block_title(survey);
+            survey.title = named.title.empty() ? choose_block_title(survey) : named.title;
             const auto obstacle = !named.block.declared && is_calculation(survey)
                                       ? describe_side_block()
                                       : find_obstacle(survey);
@@ -274,6 +292,7 @@ class FileSurveyor {
                                    : std::nullopt)
                     survey.columns[index].formulas.push_back(std::move(*own));
         survey_drop_downs(whole, survey);
+        find_column_totals(whole, survey);
         const auto bytes = survey.cells->rows.text_bytes();
         if (whole.format != sheets::Format::csv && kept_bytes_ + bytes <= kKeptTextBytesMax) {
             kept_bytes_ += bytes;
@@ -324,7 +343,8 @@ void leave_out(SheetSurvey& survey, std::optional<tables::Remark> why) {
               .is_left_out = true,
               .why_left_out = std::move(why),
               .sheet = survey.sheet,
-              .range = survey.range};
+              .range = survey.range,
+              .picture = survey.picture};
 }
 
 int SheetSurvey::find_row(const std::function<bool(std::size_t)>& condition) const {

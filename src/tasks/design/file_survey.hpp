@@ -11,6 +11,7 @@
 
 #include "design/choices.hpp"
 #include "design/columns/column_survey.hpp"
+#include "tables/layout/sheet_picture.hpp"
 #include "tables/sheet_layout.hpp"
 
 namespace design {
@@ -69,10 +70,13 @@ struct SheetSurvey {
     bool is_joined_part = false;
     bool has_cells_below = false;
     bool is_joined = false;  // see tables/layout/joined_sheets.hpp
+    std::shared_ptr<const tables::SheetPicture> picture = {};  // of its whole sheet
+    std::optional<std::size_t> heading_column = {};
 
     /// Whether this column of the sheet is one of the block.
     [[nodiscard]] bool has_column(std::size_t index) const {
-        return index >= range.first_column && index + link_columns < columns.size();
+        return index >= range.first_column && index + link_columns < columns.size() &&
+               index != heading_column;
     }
     /// Whether the first column of a reference crosses the block.
     [[nodiscard]] bool has_cells(const sheets::Reference& other) const;
@@ -80,7 +84,7 @@ struct SheetSurvey {
     [[nodiscard]] int find_row(const std::function<bool(std::size_t)>& condition) const;
 };
 
-/// Keeps only the name and the place of the block.
+/// Keeps only the name, the place and the picture of the block.
 void leave_out(SheetSurvey& survey, std::optional<tables::Remark> why);
 
 /// Returns the main table of each sheet, then the other blocks, and then the joined sheets.

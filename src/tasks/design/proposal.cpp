@@ -150,6 +150,9 @@ class Proposer {
         auto& member = column.member;
         member.is_key = std::ranges::count(sheets_[sheet].key, index) > 0;
         member.label = make_label(chosen.label.empty() ? survey.header : chosen.label);
+        if (index == surveys_[sheet].heading_column && chosen.label.empty() &&
+            !make_label(choices_.heading_label).empty())
+            member.label = make_label(choices_.heading_label);
         column.is_left_out =
             chosen.is_left_out ||
             (survey.filled == 0 && !member.is_key &&

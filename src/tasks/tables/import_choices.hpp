@@ -2,6 +2,7 @@
 #pragma once
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -35,6 +36,10 @@ struct ImportChoices {
     std::vector<std::string> emptied = {};
     /// FIELD=COLUMN: the cells of a reference are values of this unique column, or with `key` keys.
     std::vector<std::string> find_by = {};
+    std::string kept_rows = {};  // they are records, even if they look like totals or notes
+    std::string headings = {};   // rows whose texts become a column of the records below them
+    /// If it is set, the import draws its sheet: see layout/sheet_picture.hpp.
+    std::optional<std::set<int>> unfolded_rows = {};
 };
 
 }  // namespace tables

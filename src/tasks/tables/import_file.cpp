@@ -14,8 +14,8 @@
 #include "registers/read_value.hpp"
 #include "registers/schema.hpp"
 #include "tables/layout/link_columns.hpp"
-#include "tables/layout/odd_rows.hpp"
 #include "tables/layout/sheet_extras.hpp"
+#include "tables/layout/table_selection.hpp"
 #include "tables/registers/row_sealer.hpp"
 #include "tables/sheet_choice.hpp"
 #include "text/normal_form.hpp"
@@ -157,7 +157,8 @@ ImportFile::ImportFile(ChosenSheet chosen, const client::ArgumentFields& fields,
       questions_{std::move(chosen.questions)},
       notes_{
           describe_extras(sheet_, header_row(),
-                          {sheets::Extra::comment, sheets::Extra::link, sheets::Extra::drawing})} {
+                          {sheets::Extra::comment, sheets::Extra::link, sheets::Extra::drawing})},
+      all_rows_{std::move(chosen.all_rows)} {
     notes_.insert(notes_.end(), chosen.notes.begin(), chosen.notes.end());
     notes_.insert(notes_.end(), layout_.notes().begin(), layout_.notes().end());
     if (size() > sheets::kRowsMax)
@@ -184,6 +185,7 @@ void ImportFile::survey_columns(const client::Clock& clock) {
         parse_import_choice<DecimalMark>("decimal-mark", choices_.decimal_mark, kDecimalMarkNames),
         write_today(clock),
         columns_.is_export()};
+    settings.keeps_all_letters = sheet_.format != sheets::Format::csv;
     choose_time_zone(choices_, settings);
     const auto rounded = columns_.find_fields("round", choices_.rounded);
     const auto emptied = columns_.find_fields("empty-misfits", choices_.emptied);
@@ -392,17 +394,49 @@ void ImportFile::read_computed_cells(sheets::Row source_row, ImportRow& row) con
 }
 
 /// An export has only records.  A range gets warnings too, because its rows may have moved.
-void ImportFile::warn_of_odd_rows(std::vector<ImportRow>& rows) const {
-    if (columns_.is_export()) return;
+std::vector<OddRow> ImportFile::list_odd_rows() const {
+    if (columns_.is_export()) return {};
     std::vector<sheets::Row> body;
     for (const auto index : layout_.body()) body.push_back(sheet_.rows[index]);
     Grid grid{body, 0, header().size()};
     // A new record has no running number.
     if (const auto* first = grid.end > 0 ? columns_.fields().find(columns_.paths()[0]) : nullptr)
         grid.begin = first->about.is_number ? 1 : 0;
-    for (const auto& odd : find_odd_rows(grid, sheet_.rows[header_index_], sheet_.merged_rows))
-        std::ranges::lower_bound(rows, odd.row.number(), {}, &ImportRow::number)
-            ->warnings.push_back(describe_oddity(odd.oddity));
+    auto odd = find_odd_rows(grid, sheet_.rows[header_index_], sheet_.merged_rows);
+    const auto kept = parse_row_list("keep-rows", choices_.kept_rows);
+    std::erase_if(odd, [&kept](const OddRow& one) { return kept.contains(one.row.number()); });
+    return odd;
+}
+
+void ImportFile::warn_of_odd_rows(std::vector<ImportRow>& rows) const {
+    for (const auto& [row, oddity] : list_odd_rows())
+        // Between records, an incomplete row is hardly a sum.
+        if (oddity != Oddity::unusual || row.number() == rows.front().number ||
+            row.number() == rows.back().number || Grid{}.list_filled(row).size() == 1)
+            std::ranges::lower_bound(rows, row.number(), {}, &ImportRow::number)
+                ->warnings.push_back(describe_oddity(oddity));
+}
+
+std::optional<SheetPicture> ImportFile::draw() const {
+    if (!choices_.unfolded_rows || all_rows_.empty()) return std::nullopt;
+    auto range = choices_.range.empty() ? kWholeSheet : parse_range(choices_.range);
+    const int header_row = choices_.lacks_header ? 0 : this->header_row();
+    if (auto top = range; header_row > 0) {
+        top.last_row = static_cast<std::uint64_t>(header_row);
+        range.first_row = top.last_row - (ends_header_of_two_rows(all_rows_, top) ? 1 : 0);
+    }
+    range.last_column = std::max(range.first_column,
+                                 std::min<std::uint64_t>(range.last_column, layout_.width() - 1));
+    PicturedTable table{{"", "", Area{all_rows_, range}.range}, header_row};
+    table.headings = parse_row_list("headings", choices_.headings);
+    for (const auto index : layout_.body()) table.records.push_back(sheet_.rows[index].number());
+    for (const auto& [row, oddity] : list_odd_rows())
+        table.doubts.emplace(row.number(), describe_oddity(oddity));
+    auto picture = draw_sheet(all_rows_, {&table, 1}, *choices_.unfolded_rows);
+    // The picture must stay while the user works in it.
+    const bool has_choices = !choices_.kept_rows.empty() || !choices_.headings.empty();
+    return picture.leaves_out_cells || has_choices ? std::optional{std::move(picture)}
+                                                   : std::nullopt;
 }
 
 void ImportFile::warn_of_shape(sheets::Row source_row, ImportRow& row) const {

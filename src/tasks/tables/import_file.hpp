@@ -16,6 +16,8 @@
 #include "client/normal_texts.hpp"
 #include "client/organisations/party_names.hpp"
 #include "tables/fields/field_reader.hpp"
+#include "tables/layout/odd_rows.hpp"
+#include "tables/layout/sheet_picture.hpp"
 #include "tables/registers/computed_columns.hpp"
 #include "tables/sheet_choice.hpp"
 #include "tables/sheet_layout.hpp"
@@ -63,6 +65,8 @@ class ImportFile {
     [[nodiscard]] std::size_t size() const { return layout_.body().size(); }
     /// Returns what the cells of a row of data show, with the user's edits.
     [[nodiscard]] std::vector<std::string> cells(std::size_t index) const;
+    /// Returns nothing unless the choices ask for a picture, and the import leaves a cell out.
+    [[nodiscard]] std::optional<SheetPicture> draw() const;
 
   private:
     struct Source {
@@ -84,6 +88,7 @@ class ImportFile {
                                                     client::PartyNames* parties,
                                                     ImportRow& row) const;
     void read_computed_cells(sheets::Row source_row, ImportRow& row) const;
+    [[nodiscard]] std::vector<OddRow> list_odd_rows() const;
     void warn_of_odd_rows(std::vector<ImportRow>& rows) const;
     void warn_of_shape(sheets::Row source_row, ImportRow& row) const;
 
@@ -98,6 +103,7 @@ class ImportFile {
     std::vector<Source> computed_sources_;  // of those that can be read without a question
     std::vector<Question> questions_;
     std::vector<RowNote> notes_;
+    sheets::Rows all_rows_;  // see ChosenSheet
 };
 
 }  // namespace tables

@@ -359,7 +359,7 @@ TEST(FieldReader, warns_of_damaged_and_rare_texts) {
     for (const std::string name : {"Micha? Lis", "Lis Micha?", "??? ???", "?ukasz", "Zo\ufffd"})
         EXPECT_THAT(read_column("name", {name}), ElementsAre(name + " ~lost_letter"));
     for (const char* name : {"JOÃO", "Þórður", "VÍŠEK", "Ілля", "Nguyễn", "l’école d’été", "山田",
-                             "Åsa Öberg", "Määttä", "What is Life?"})
+                             "Åsa Öberg", "Määttä", "What is Life?", "?"})
         EXPECT_THAT(read_column("name", {name}), ElementsAre(name));
     expect_cells("name", {{"A\tB", "A\tB ~hidden_character"},
                           {"NULL", "NULL ~placeholder"},
@@ -369,6 +369,26 @@ TEST(FieldReader, warns_of_damaged_and_rare_texts) {
     const auto lines = read_column("department", departments);
     EXPECT_EQ(lines[10], "Histroy ~misspelt");
     EXPECT_EQ(lines[11], "Physics");
+}
+
+TEST(FieldReader, takes_a_question_mark_and_a_date_among_words_in_a_workbook_as_meant) {
+    const auto warn = [](const char* other) {
+        sheets::Sheet sheet;
+        sheet.format = sheets::Format::xlsx;
+        const sheets::Cell day{"2026-03-01", "2026-03-01", sheets::CellType::date};
+        const std::vector<std::vector<sheets::Cell>> cells{
+            {{"id", "id"}, {"name", "name"}, {"department", "department"}},
+            {{"P1", "P1"}, {"Ann (Lee?)", "Ann (Lee?)"}, {other, other}},
+            {{"P2", "P2"}, {"Bo", "Bo"}, day}};
+        for (int number = 1; const auto& row : cells) {
+            for (std::size_t column = 0; column < row.size(); ++column)
+                sheet.rows.add_cell(number, column, row[column]);
+            sheet.rows.end_row(number++, 0, false);
+        }
+        return describe({ChosenSheet{std::move(sheet)}, pupil_fields(), {}}, {"id"});
+    };
+    EXPECT_THAT(warn("open"), ElementsAre("P1", "P2"));
+    EXPECT_THAT(warn("1.4"), ElementsAre("P1", "P2 ~became_date"));
 }
 
 TEST(FieldReader, takes_values_of_a_workbook_for_dates_and_numbers_and_what_it_shows_for_ids) {

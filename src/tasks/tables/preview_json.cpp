@@ -42,6 +42,13 @@ PreviewOptions read_preview_options(const Json& json) {
     if (const Json* row = json.find("header_row")) choices.header_row = read_preview_number(*row);
     choices.range = text("range");
     choices.omitted_rows = text("omit_rows");
+    choices.kept_rows = text("keep_rows");
+    choices.headings = text("headings");
+    if (json.find("unfold_rows")) {
+        choices.unfolded_rows.emplace();
+        for (const Json& row : client::list_of(json, "unfold_rows"))
+            choices.unfolded_rows->insert(read_preview_number(row, sheets::kRowNumberMax));
+    }
     choices.lacks_header = flag("no_header");
     if (json.find("maps")) choices.maps = client::texts_of(json, "maps");
     if (json.find("joins")) choices.joins = client::texts_of(json, "joins");
@@ -94,6 +101,29 @@ const char* name_row_status(RowStatus status) {
     std::unreachable();
 }
 
+const char* name_row_role(RowRole role) {
+    switch (role) {
+        case RowRole::record: return "record";
+        case RowRole::header: return "header";
+        case RowRole::heading: return "heading";
+        case RowRole::left_out: return "left_out";
+    }
+    std::unreachable();
+}
+
+Json describe_pictured_row(const PicturedRow& row) {
+    Json::Array marks;
+    for (const auto& [table, role, doubt] : row.marks) {
+        marks.push_back(Json::object(
+            {{"role", name_row_role(role)}, {"table", static_cast<std::int64_t>(table)}}));
+        if (doubt) marks.back().set("doubt", describe_remark(*doubt));
+    }
+    return Json::object({{"cells", to_json_texts(row.cells)},
+                         {"folded", static_cast<std::int64_t>(row.folded)},
+                         {"marks", std::move(marks)},
+                         {"row", row.number}});
+}
+
 Json::Array describe_value_changes(const std::vector<ValueChange>& changes) {
     Json::Array list;
     for (const auto& change : changes) {
@@ -108,13 +138,14 @@ Json::Array describe_value_changes(const std::vector<ValueChange>& changes) {
 
 std::optional<PreviewOptions> parse_preview_options(std::string_view text) {
     const auto json = base::parse_json(text);
-    if (!json || !base::has_members(
-                     *json, {}, {"add_unnumbered", "allow_revert", "check",          "date_order",
-                                 "decimal_mark",   "edits",        "empty_misfits",  "encoding",
-                                 "find_by",        "header_row",   "joins",          "known_new",
-                                 "left_out",       "maps",         "no_header",      "omit_rows",
-                                 "own_time_zone",  "range",        "restore_erased", "round",
-                                 "sheet",          "time_zone"}))
+    if (!json ||
+        !base::has_members(
+            *json, {},
+            {"add_unnumbered", "allow_revert",  "check",    "date_order",     "decimal_mark",
+             "edits",          "empty_misfits", "encoding", "find_by",        "header_row",
+             "joins",          "known_new",     "left_out", "maps",           "no_header",
+             "omit_rows",      "own_time_zone", "range",    "restore_erased", "round",
+             "sheet",          "time_zone",     "headings", "keep_rows",      "unfold_rows"}))
         return std::nullopt;
     try {
         return read_preview_options(*json);
@@ -142,6 +173,21 @@ Json describe_question(const Question& question) {
     return json;
 }
 
+Json describe_picture(const SheetPicture& picture) {
+    Json::Array tables;
+    for (const auto& [name, origin, range] : picture.tables)
+        tables.push_back(
+            Json::object({{"first_column", static_cast<std::int64_t>(range.first_column)},
+                          {"first_row", static_cast<std::int64_t>(range.first_row)},
+                          {"last_column", static_cast<std::int64_t>(range.last_column)},
+                          {"last_row", static_cast<std::int64_t>(range.last_row)},
+                          {"name", name},
+                          {"origin", origin}}));
+    Json::Array rows;
+    for (const auto& row : picture.rows) rows.push_back(describe_pictured_row(row));
+    return Json::object({{"rows", std::move(rows)}, {"tables", std::move(tables)}});
+}
+
 Json describe_layout(const ImportFile& file, const std::vector<Question>& further) {
     Json::Array questions;
     for (const auto& question : file.questions()) questions.push_back(describe_question(question));
@@ -151,17 +197,19 @@ Json describe_layout(const ImportFile& file, const std::vector<Question>& furthe
         notes.push_back(
             Json::object({{"remark", describe_remark(note.remark)}, {"row", note.row}}));
     const auto format = file.format();
-    return Json::object({{"columns", describe_file_columns(file)},
-                         {"encoding", format.encoding},
-                         {"fits", file.columns().fits()},
-                         {"format", format.kind},
-                         {"header_row", file.header_row()},
-                         {"notes", std::move(notes)},
-                         {"questions", std::move(questions)},
-                         {"rows", static_cast<std::int64_t>(file.size())},
-                         {"separator", std::string(1, format.separator)},
-                         {"sheet", format.sheet},
-                         {"sheets", to_json_texts(format.sheets)}});
+    auto layout = Json::object({{"columns", describe_file_columns(file)},
+                                {"encoding", format.encoding},
+                                {"fits", file.columns().fits()},
+                                {"format", format.kind},
+                                {"header_row", file.header_row()},
+                                {"notes", std::move(notes)},
+                                {"questions", std::move(questions)},
+                                {"rows", static_cast<std::int64_t>(file.size())},
+                                {"separator", std::string(1, format.separator)},
+                                {"sheet", format.sheet},
+                                {"sheets", to_json_texts(format.sheets)}});
+    if (const auto picture = file.draw()) layout.set("picture", describe_picture(*picture));
+    return layout;
 }
 
 Json describe_public_texts(const Import& job) {

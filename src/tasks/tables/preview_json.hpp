@@ -21,6 +21,7 @@ struct PreviewOptions {
 std::optional<PreviewOptions> parse_preview_options(std::string_view text);
 
 base::Json describe_remark(const Remark& remark);
+base::Json describe_picture(const SheetPicture& picture);
 base::Json describe_question(const Question& question);
 base::Json describe_layout(const ImportFile& file, const std::vector<Question>& further = {});
 base::Json describe_public_texts(const Import& job);

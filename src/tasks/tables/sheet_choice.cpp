@@ -121,6 +121,7 @@ ChosenSheet choose_sheet(std::string_view bytes, const client::ArgumentFields& f
         }
         chosen.questions.push_back(std::move(question));
     }
+    if (choices.unfolded_rows) chosen.all_rows = sheet.rows;
     std::ranges::move(select_table(sheet, choices), std::back_inserter(chosen.notes));
     return chosen;
 }

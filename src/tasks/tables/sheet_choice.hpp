@@ -15,6 +15,7 @@ struct ChosenSheet {
     sheets::Sheet sheet;
     std::vector<Question> questions = {};
     std::vector<RowNote> notes = {};
+    sheets::Rows all_rows = {};  // before the selection; only for a picture
 };
 
 /// Reads all cells of the sheet that `choices` name.  Throws ImportError.

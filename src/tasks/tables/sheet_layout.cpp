@@ -11,6 +11,7 @@
 #include "client/files/file_arguments.hpp"
 #include "tables/cell_checks.hpp"
 #include "tables/layout/sheet_header.hpp"
+#include "tables/layout/table_selection.hpp"
 #include "tables/layout/total_words.hpp"
 #include "text/normal_form.hpp"
 #include "text/spellings.hpp"
@@ -131,7 +132,8 @@ SheetLayout::SheetLayout(const sheets::Sheet& sheet, std::size_t header_index,
     : sheet_{sheet},
       header_index_{header_index},
       columns_{columns},
-      cells_max_{sheet.rows[header_index].size()} {
+      cells_max_{sheet.rows[header_index].size()},
+      kept_rows_{parse_row_list("keep-rows", choices.kept_rows)} {
     for (std::size_t column = 0; column < columns.paths().size(); ++column)
         if (!columns.paths()[column].empty()) used_columns_.push_back(column);
     for (const auto& field : columns.fields().fields())
@@ -174,6 +176,7 @@ void SheetLayout::skip_other_rows() {
               Json::object({{"count", static_cast<std::int64_t>(idle_rows_.size())}})}});
     remove_footnotes();
     find_footnotes_with_separators();
+    for (const int row : kept_rows_) summary_rows_.erase(row);
 }
 
 /// A legend has no names in the header, and an empty column parts it from the table.
@@ -218,6 +221,7 @@ void SheetLayout::classify(std::size_t index, TotalRows& totals) {
     const auto cells = list_filled_cells(row, width_);
     if (cells.empty()) return;
     if (index < header_index_) return skip(row, "title_row", "is above the names of the columns");
+    if (kept_rows_.contains(row.number())) return body_.push_back(index);
     if (repeats_header(row))
         return skip(row, "repeated_header", "repeats the names of the columns");
     const bool has_gap = lacks_usual_cell(row);
@@ -317,7 +321,7 @@ void SheetLayout::remove_footnotes() {
                                      !summary_rows_.contains(above.number());
         const bool is_footnote =
             begins_like_remark(cell) || (looks_like_sentence(cell) && !continues_table);
-        if (is_footnote && lacks_required_cell(row)) {
+        if (is_footnote && lacks_required_cell(row) && !kept_rows_.contains(row.number())) {
             skip(row, "footer_row", "is a footnote");
             continue;
         }

@@ -37,6 +37,8 @@ class SheetLayout {
     /// Returns the indexes of the rows of data.
     [[nodiscard]] const std::vector<std::size_t>& body() const { return body_; }
     [[nodiscard]] const std::vector<RowNote>& notes() const { return notes_; }
+    /// Returns the number of columns before a legend.
+    [[nodiscard]] std::size_t width() const { return width_; }
     /// Whether no row below the header is skipped, or is faulty because it may be no data.
     [[nodiscard]] bool takes_all_rows() const;
 
@@ -76,6 +78,7 @@ class SheetLayout {
     std::size_t cells_min_ = sheets::kColumnsMax;  // in a row that has the required ones
     std::vector<std::size_t> body_;
     std::vector<RowNote> notes_;
+    std::set<int> kept_rows_;
     std::set<int> summary_rows_;  // they fill all required columns
     int other_header_row_ = 0;    // the first that names the columns in another order
 };

@@ -57,7 +57,7 @@ def test_the_printed_commands_import_only_the_records():
     assert "1 new" in node.cli(*dues[:-1], "2-5", "--add-unnumbered", "--dry-run")
     moved = node.cli(*dues[:-1], "3", "--add-unnumbered", "--dry-run")
     assert "These rows look like records, but --omit-rows leaves them out: 3." in moved
-    assert "The row does not look like the other rows." in moved
+    assert "The row has fewer or other cells than the rest." in moved
     assert "--omit-rows" not in propose("fees", "Id,Fee\nF1,4\nF2,5\nTotal,9\n")
 
     assert "--header-row none" in propose("cash", CASH, code=2)
@@ -71,6 +71,19 @@ def test_a_wrong_option_is_named():
                                    ("--range", "Other=A1:B2", "no sheet Other"), ("--range", "1:2", "such as A1:D40"),
                                    ("--header-row", "0", "the number of a row, or none")]:
         assert message in propose("dues", DUES, option, value, code=2)
+
+
+def test_each_choice_of_the_picture_has_an_option():
+    lists = "Singer,May,June\nAnsa Rell,y,n\nBero Tamm,n,y\nCila Voss,y,y\n\nFees,,\nAnsa Rell,n,n\nBero Tamm,y,y\nDu,,\n"
+    node = Node("club").create_network(key="founder").start("--alone")
+    printed = propose("choir", "Rehearsals,,\n" + lists, "--new-table", "7")
+    for line in "first     row 3: Ansa Rell | y | n", "left out  row 7: Fees", "doubtful  row 10: Du":
+        assert line in printed
+    follow(node, printed)
+    assert node.cli("export", "fees", "--columns", "singer").split("\n")[1:] == ["Ansa Rell", "Bero Tamm", "Du"]
+    follow(node, propose("lists", lists, "--headings", "6", "--omit-rows", "9"))
+    assert node.cli("export", "lists", "--columns", "singer,heading").endswith("Bero Tamm,Fees")
+    assert "Both --omit-rows and --headings" in propose("other", lists, "--headings", "6", "--omit-rows", "6", code=2)
 
 
 def test_a_user_at_a_terminal_decides():

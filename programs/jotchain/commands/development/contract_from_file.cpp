@@ -68,6 +68,7 @@ class ProposalCommand {
         choices_.time_zone = tables::name_machine_zone();
         choices_.audit = choose_audit(options);
         choices_.encoding = options.encoding;
+        choices_.wants_pictures = true;
         // A script that answers the question has not seen the lists that it would publish.
         choices_.takes_drop_downs = options.takes_drop_downs || is_at_terminal();
         choices_.finds_keys_by_values = is_at_terminal();

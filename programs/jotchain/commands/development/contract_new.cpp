@@ -135,17 +135,21 @@ void add_contract_new(cli::CommandLine& line) {
     command.add_list(
         "--header-row NUMBER", from.records.header_rows,
         "row that names the columns, or none (default: the first that is not a title). For one of "
-        "several sheets, begin the value with SHEET=, also in the next three options.");
+        "several sheets, begin the value with SHEET=, also in the next five options.");
     command.add_list("--range CELLS", from.records.ranges,
                      "cells of the table with its header, such as A3:D40");
     command.add_list("--keep-rows ROWS", from.records.kept_rows,
                      "odd rows that are records, such as 2,8-10");
     command.add_list("--omit-rows ROWS", from.records.omitted_rows,
                      "further rows that are no records");
+    command.add_list("--new-table ROWS", from.records.new_tables,
+                     "rows that begin a further table; without a header, it has the one above");
+    command.add_list("--headings ROWS", from.records.headings,
+                     "rows whose texts become a column of the records below them");
     command.add_list("--join SHEET", from.records.joined,
                      "sheet that becomes one table with those that have the same columns");
     command.add_flag("--yes", from.yes,
-                     "accept the public columns, leave out odd rows, and make no doubtful "
+                     "accept the public columns, leave out totals and notes, and make no doubtful "
                      "reference, without a question");
     add_common_options(command, from.common, {.node = true, .wallet = true, .json = false});
     command.set_action([&options] { create_contract(options); });

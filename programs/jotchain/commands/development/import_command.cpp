@@ -30,7 +30,7 @@ void loosen_range(tables::ImportChoices& choices,
     auto cells = tables::parse_range(choices.range);
     cells.last_row = sheets::kRowNumberMax;
     open.range = sheets::write_range(cells);
-    if (takes_same_rows(plain))
+    if (choices.headings.empty() && takes_same_rows(plain))
         choices = std::move(plain);
     else if (takes_same_rows(open))
         choices = std::move(open);
@@ -63,6 +63,7 @@ std::string write_import_command(const ImportedTable& table, const design::Propo
     add("decimal-mark", unguided.decimal_mark);
     add("range", unguided.range);
     add("omit-rows", unguided.omitted_rows);
+    add("headings", unguided.headings);
     if (unguided.lacks_header) add("header-row", "none");
     // The tables of one sheet would have the same file for their receipts.
     if (table.is_other_block)

@@ -107,6 +107,7 @@ void print_sheet(const design::SheetSurvey& survey, const design::Proposal& prop
     if (survey.is_joined) rows = "rows of the joined sheets";
     print(fmt::format("{}: {} {} become the collection {}.", sheet.label, survey.rows, rows,
                       sheet.collection));
+    print_table_edges(survey);
     if (sheet.number) print(write_proposed_column({*sheet.number}, proposal));
     for (const auto& column : sheet.columns)
         if (!column.is_left_out) print(write_proposed_column(column, proposal));

@@ -5,7 +5,9 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "client/client.hpp"
@@ -49,6 +51,37 @@ void check_named_tables(const char* option, const std::vector<std::string>& valu
     }
 }
 
+void check_chosen_rows(const design::SheetSurvey& survey, const design::SheetChoices& chosen) {
+    auto range = survey.range;
+    if (survey.picture)
+        for (const auto& part : survey.picture->tables)
+            if (part.origin == survey.name)
+                range.last_row = std::max(range.last_row, part.range.last_row);
+    std::map<int, const char*> options;
+    for (const auto& [option, rows] :
+         {std::pair{"keep-rows", &chosen.kept_rows}, std::pair{"omit-rows", &chosen.omitted_rows},
+          std::pair{"headings", &chosen.headings}, std::pair{"new-table", &chosen.new_tables}})
+        for (const int row : *rows) {
+            if (const auto [other, is_new] = options.emplace(row, option);
+                !is_new && rows != &chosen.new_tables)
+                throw client::UsageError{
+                    fmt::format("Both --{} and --{} have row {}.", other->second, option, row)};
+            if (row <= survey.header_row || std::cmp_greater(row, range.last_row))
+                throw client::UsageError{
+                    fmt::format("Row {} is not among the rows below the header of the table {}. "
+                                "Correct --{}, or pass --range.",
+                                row, sheets::write_range(range), option)};
+        }
+}
+
+const tables::RowMark* find_mark(const design::SheetSurvey& survey,
+                                 const tables::PicturedRow& row) {
+    const auto found = std::ranges::find(row.marks, survey.name, [&](const tables::RowMark& mark) {
+        return survey.picture->tables[mark.table].name;
+    });
+    return found == row.marks.end() ? nullptr : &*found;
+}
+
 std::string show_row(const design::SheetSurvey& survey, int row, std::vector<std::string> cells) {
     std::erase(cells, "");
     return fmt::format("Row {}{}: {}", row, survey.sheet.empty() ? "" : " of " + survey.sheet,
@@ -83,6 +116,12 @@ void apply_record_options(const RecordOptions& options, design::Choices& choices
     apply_to_sheets(options.omitted_rows, choices, [](auto& sheet, const auto& value) {
         sheet.omitted_rows.merge(tables::parse_row_list("omit-rows", value));
     });
+    apply_to_sheets(options.new_tables, choices, [](auto& sheet, const auto& value) {
+        sheet.new_tables.merge(tables::parse_row_list("new-table", value));
+    });
+    apply_to_sheets(options.headings, choices, [](auto& sheet, const auto& value) {
+        sheet.headings.merge(tables::parse_row_list("headings", value));
+    });
 }
 
 void check_record_options(const RecordOptions& options, const design::Choices& choices,
@@ -101,24 +140,12 @@ void check_record_options(const RecordOptions& options, const design::Choices& c
     check_named_tables("range", options.ranges, needs_name, surveys);
     check_named_tables("keep-rows", options.kept_rows, needs_name, surveys);
     check_named_tables("omit-rows", options.omitted_rows, needs_name, surveys);
-    for (const auto& survey : surveys) {
-        if ((survey.is_left_out && !survey.is_joined_part) ||
-            !(is_main(survey) || choices.sheets.contains(survey.name)))
-            continue;
-        const auto& chosen = choices.of(survey.name);
-        for (const int row : chosen.kept_rows)
-            if (chosen.omitted_rows.contains(row))
-                throw client::UsageError{
-                    fmt::format("Both --keep-rows and --omit-rows have row {}.", row)};
-        for (const auto* rows : {&chosen.kept_rows, &chosen.omitted_rows})
-            for (const int row : *rows)
-                if (row <= survey.header_row || std::cmp_greater(row, survey.range.last_row))
-                    throw client::UsageError{
-                        fmt::format("Row {} is not among the rows below the header of the table "
-                                    "{}. Correct --{}, or pass --range.",
-                                    row, sheets::write_range(survey.range),
-                                    rows == &chosen.kept_rows ? "keep-rows" : "omit-rows")};
-    }
+    check_named_tables("new-table", options.new_tables, needs_name, surveys);
+    check_named_tables("headings", options.headings, needs_name, surveys);
+    for (const auto& survey : surveys)
+        if ((!survey.is_left_out || survey.is_joined_part) &&
+            (is_main(survey) || choices.sheets.contains(survey.name)))
+            check_chosen_rows(survey, choices.of(survey.name));
 }
 
 bool ask_about_headers(const std::vector<design::SheetSurvey>& surveys, design::Choices& choices) {
@@ -184,6 +211,39 @@ std::vector<tables::Question> name_sheet_in(std::vector<tables::Question> questi
             if (question.option == "header-row" && !sheet.empty())
                 choice.value = sheet + '=' + choice.value;
     return questions;
+}
+
+void print_table_edges(const design::SheetSurvey& survey) {
+    if (!survey.picture || survey.row_numbers.empty()) return;
+    const auto& rows = survey.picture->rows;
+    const auto find = [&rows](int number) {
+        return std::ranges::lower_bound(rows, number, {}, &tables::PicturedRow::number);
+    };
+    const auto show = [&survey](const char* role, const tables::PicturedRow& row) {
+        auto cells = row.cells;
+        cells.resize(std::min<std::size_t>(cells.size(), survey.range.last_column + 1));
+        std::fill_n(cells.begin(), std::min<std::size_t>(cells.size(), survey.range.first_column),
+                    "");
+        if (std::erase(cells, ""); !cells.empty())
+            print(fmt::format("  {:<10}row {}: {}", role, row.number, fmt::join(cells, " | ")));
+    };
+    const auto is_left_out = [](const tables::PicturedRow& row) {
+        return std::ranges::all_of(
+            row.marks, [](const auto& mark) { return mark.role == tables::RowRole::left_out; });
+    };
+    const auto first = find(survey.row_numbers.front());
+    const auto last = find(survey.row_numbers.back());
+    if (first != rows.begin() && is_left_out(first[-1])) show("left out", first[-1]);
+    show("first", *first);
+    std::size_t doubts = 0;
+    for (const auto& row : std::span{first, last + 1})
+        if (const auto* mark = find_mark(survey, row); mark != nullptr && mark->doubt &&
+                                                       mark->role == tables::RowRole::record &&
+                                                       ++doubts <= kPrintedOddRowsMax)
+            show("doubtful", row);
+    if (last != first) show("last", *last);
+    if (last + 1 != rows.end() && is_left_out(last[1])) show("left out", last[1]);
+    if (doubts > 0) print("  Doubtful rows are kept. If one is no record, pass --omit-rows.");
 }
 
 void print_odd_rows(const design::SheetSurvey& survey, const std::string& sheet) {

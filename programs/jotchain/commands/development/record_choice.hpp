@@ -15,6 +15,8 @@ struct RecordOptions {
     std::vector<std::string> ranges;
     std::vector<std::string> kept_rows;
     std::vector<std::string> omitted_rows;
+    std::vector<std::string> new_tables;
+    std::vector<std::string> headings;
 };
 
 /// Throws UsageError.
@@ -33,6 +35,8 @@ bool ask_about_odd_rows(const std::vector<design::SheetSurvey>& surveys, design:
 std::vector<tables::Question> name_sheet_in(std::vector<tables::Question> questions,
                                             const std::string& sheet);
 
+/// Prints the first and the last record, their neighbours that are left out, and doubtful records.
+void print_table_edges(const design::SheetSurvey& survey);
 /// `sheet` is empty if the options need no name of one.
 void print_odd_rows(const design::SheetSurvey& survey, const std::string& sheet);
 

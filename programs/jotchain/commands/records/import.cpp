@@ -253,6 +253,10 @@ void add_import(cli::CommandLine& line) {
         "cells of the table, such as A3:D40; each row after the first is then a record");
     command.add_text("--omit-rows ROWS", options.choices.omitted_rows,
                      "rows that are no records, such as 2,8-10");
+    command.add_text("--keep-rows ROWS", options.choices.kept_rows,
+                     "rows that are records, although they look like totals or notes");
+    command.add_text("--headings ROWS", options.choices.headings,
+                     "rows whose texts become the column Heading of the records below them");
     command.add_text(
         "--correct-with NAME", options.settings.correction,
         "action for rows that exist with other values (default: update_X for register_X or add_X)");

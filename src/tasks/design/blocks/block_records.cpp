@@ -101,12 +101,22 @@ tables::Question ask_for_range(sheets::Row header, const sheets::CellRange& own,
 std::set<int> choose_omitted_rows(const sheets::Sheet& sheet, const tables::Area& area,
                                   const NamedBlock& named, SheetSurvey& survey) {
     const auto& choices = named.choices;
-    const auto first =
-        std::ranges::upper_bound(area.rows, survey.import.header_row, {}, &sheets::Row::number);
-    const auto body = area.grid().slice(static_cast<std::size_t>(first - area.rows.begin()));
-    auto found = tables::find_odd_rows(
-        body, first == area.rows.begin() ? std::nullopt : std::optional{first[-1]},
-        sheet.merged_rows);
+    std::optional<sheets::Row> header;
+    std::vector<sheets::Row> own;
+    std::set<int> foreign;  // they belong to the table whose header this one has
+    for (const auto row : area.rows) {
+        if (row.number() <= survey.import.header_row)
+            header = row;
+        else if (std::cmp_less(row.number(), named.block.range.first_row))
+            foreign.insert(row.number());
+        else
+            own.push_back(row);
+    }
+    const tables::Grid body{own, area.grid().begin, area.grid().end};
+    auto found = tables::find_odd_rows(body, header, sheet.merged_rows);
+    std::erase_if(found, [&](const tables::OddRow& one) {
+        return choices.headings.contains(one.row.number());
+    });
     if (const auto& declared = named.block.declared;
         declared && declared->has_totals && !body.rows.empty() &&
         std::cmp_equal(body.rows.back().number(), declared->range.last_row) &&
@@ -120,7 +130,11 @@ std::set<int> choose_omitted_rows(const sheets::Sheet& sheet, const tables::Area
         if (choices.omitted_rows.contains(row.number())) omitted.insert(row.number());
     for (const auto& [row, oddity] : found) {
         const bool is_omitted = omitted.contains(row.number());
-        const bool is_kept = choices.kept_rows.contains(row.number()) && !is_omitted;
+        const bool is_kept =
+            !is_omitted &&
+            (choices.kept_rows.contains(row.number()) || oddity == tables::Oddity::unusual ||
+             (oddity == tables::Oddity::apart &&
+              (named.keeps_doubtful_rows || !choices.headings.empty())));
         auto& rows = oddity == tables::Oddity::prepared    ? prepared
                      : oddity == tables::Oddity::numbering ? numbering
                                                            : odd;
@@ -136,10 +150,21 @@ std::set<int> choose_omitted_rows(const sheets::Sheet& sheet, const tables::Area
     tables::note_rows(numbering, "numbering_rows",
                       "These rows number the columns, and are left out", survey.notes);
     tables::note_rows(omitted, "omitted_rows", "These rows are left out, as chosen", survey.notes);
+    omitted.merge(foreign);
     omitted.merge(odd);
     omitted.merge(prepared);
     omitted.merge(numbering);
     return omitted;
+}
+
+std::set<int> list_own_headings(const tables::Area& area, const NamedBlock& named) {
+    std::set<int> rows;
+    for (const auto row : area.rows)
+        if (const int number = row.number();
+            named.choices.headings.contains(number) && number > choose_header_row(named) &&
+            std::cmp_greater_equal(number, named.block.range.first_row))
+            rows.insert(number);
+    return rows;
 }
 
 /// Reads the selected cells as the import will.  Returns whether it needs a range for these rows.
@@ -180,8 +205,11 @@ bool read_selected_rows(sheets::Sheet& table, SheetSurvey& survey) {
 
 void survey_records(const sheets::Sheet& sheet, const NamedBlock& named, bool is_alone,
                     SheetSurvey& survey) {
-    const auto& [name, block, choices] = named;
-    const tables::Area area{sheet.rows, block.range};
+    const auto& block = named.block;
+    const auto& choices = named.choices;
+    auto cells = block.range;
+    if (named.borrowed_row != 0) cells.first_row = named.borrowed_row;
+    const tables::Area area{sheet.rows, cells};
     if (choices.header_row != 0 &&
         std::ranges::count(area.rows, choices.header_row, &sheets::Row::number) == 0)
         throw tables::ImportError{
@@ -197,18 +225,19 @@ void survey_records(const sheets::Sheet& sheet, const NamedBlock& named, bool is
     if (block.declared) survey.declared_name = block.declared->name;
     auto& import = survey.import;
     import.sheet = sheet.name;
-    import.range = sheets::write_range(block.range);
-    // Until the user has answered, no cell of a possible record becomes a name.
+    import.range = sheets::write_range(cells);
     const bool is_open =
         block.has_doubtful_header && choices.header_row == 0 && !choices.lacks_header;
-    if (!is_open && !choices.lacks_header)
-        import.header_row = choices.header_row != 0 ? choices.header_row : block.header_row;
+    import.header_row = choose_header_row(named);
     import.lacks_header = import.header_row == 0;
     import.omitted_rows = tables::write_row_list(choose_omitted_rows(sheet, area, named, survey));
+    import.headings = tables::write_row_list(list_own_headings(area, named));
     const auto table = std::make_shared<sheets::Sheet>(sheet);
     tables::select_table(*table, import);
     const bool needs_range = read_selected_rows(*table, survey);
     survey.cells = table;
+    if (!import.headings.empty())
+        survey.heading_column = survey.columns.size() - survey.link_columns - 1;
     const auto find_row = [&area](int number) {
         return *std::ranges::lower_bound(area.rows, number, {}, &sheets::Row::number);
     };
@@ -222,8 +251,23 @@ void survey_records(const sheets::Sheet& sheet, const NamedBlock& named, bool is
     const bool has_all_names =
         tables::list_column_names(header).size() + survey.link_columns == survey.columns.size();
     if (is_alone && !needs_range && has_all_names && !import.lacks_header &&
-        import.omitted_rows.empty())
+        import.omitted_rows.empty() && import.headings.empty())
         import.range.clear();
+}
+
+tables::PicturedTable picture_table(const NamedBlock& named, const SheetSurvey& survey) {
+    tables::PicturedTable table{{named.name, named.origin, named.block.range},
+                                survey.import.header_row,
+                                survey.row_numbers,
+                                tables::parse_row_list("headings", survey.import.headings)};
+    for (const auto& odd : survey.odd_rows)
+        if (!named.choices.kept_rows.contains(odd.row) &&
+            !named.choices.omitted_rows.contains(odd.row))
+            table.doubts.emplace(odd.row, odd.remark);
+    for (const auto& question : survey.questions)
+        if (question.option == "header-row")
+            table.doubts.emplace(named.block.header_row, question.remark);
+    return table;
 }
 
 }  // namespace design

@@ -12,4 +12,7 @@ namespace design {
 void survey_records(const sheets::Sheet& sheet, const NamedBlock& named, bool is_alone,
                     SheetSurvey& survey);
 
+/// A table that is left out has only its frame.
+tables::PicturedTable picture_table(const NamedBlock& named, const SheetSurvey& survey);
+
 }  // namespace design

@@ -2,6 +2,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <random>
 #include <string>
 #include <vector>
 
@@ -18,7 +20,8 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::Not;
 
-/// Returns a line for each block, such as `A1:C5 3-5 odd 2`, with the codes of its questions.
+/// Returns a line for each block, such as `A1:C5 3-5 odd 2`, with the codes of its questions.  An
+/// odd row that stays a record is `kept`.
 std::vector<std::string> describe_blocks(const std::string& file, const SheetChoices& chosen = {}) {
     std::vector<std::string> lines;
     for (const auto& survey :
@@ -28,7 +31,8 @@ std::vector<std::string> describe_blocks(const std::string& file, const SheetCho
             survey.is_left_out
                 ? "left out"
                 : tables::write_row_list({survey.row_numbers.begin(), survey.row_numbers.end()});
-        for (const auto& odd : survey.odd_rows) line += fmt::format(" odd {}", odd.row);
+        for (const auto& odd : survey.odd_rows)
+            line += fmt::format(" {} {}", odd.is_kept ? "kept" : "odd", odd.row);
         for (const auto& question : survey.questions) line += ' ' + question.remark.code;
         lines.push_back(line);
     }
@@ -47,9 +51,9 @@ TEST(OddRows, include_a_sum_below_the_header_until_the_user_keeps_it) {
                                        {"Lena", "Rowing", "=15"},
                                        {"Omar", "Rowing", "=20"},
                                        {"Lena", "", "=10"}}}});
-    EXPECT_THAT(describe_blocks(file), ElementsAre("A1:C5 3-5 odd 2"));
+    EXPECT_THAT(describe_blocks(file), ElementsAre("A1:C5 3-5 odd 2 kept 5"));
     EXPECT_THAT(describe_blocks(file, {.kept_rows = {2}, .omitted_rows = {4}}),
-                ElementsAre("A1:C5 2-3,5 odd 2"));
+                ElementsAre("A1:C5 2-3,5 kept 2 kept 5"));
 }
 
 TEST(OddRows, decide_neither_keys_nor_types) {
@@ -72,7 +76,9 @@ TEST(OddRows, include_a_calculation_and_headings_but_no_incomplete_record) {
                 ElementsAre("A1:D7 2-4 odd 6 odd 7"));
     EXPECT_THAT(describe_blocks(fuel + "Sold vans,,,\nV4,Al Lee,3,Dock\n"),
                 ElementsAre("A1:D6 2-4,6 odd 5"));
-    for (const char* last : {"V4,,,", "V4,Al Lee,,", ",Al Lee,7,Dock", "V4,Al Lee,unknown,Total"})
+    for (const char* last : {"V4,,,", ",Al Lee,7,Dock"})
+        EXPECT_THAT(describe_blocks(fuel + last), ElementsAre("A1:D5 2-5 kept 5")) << last;
+    for (const char* last : {"V4,Al Lee,,", "V4,Al Lee,unknown,Total"})
         EXPECT_THAT(describe_blocks(fuel + last), ElementsAre("A1:D5 2-5")) << last;
     EXPECT_THAT(describe_blocks("Item,Cost\nPaint,14\nBrush,3\nTotal,17\nTax,2\n"),
                 ElementsAre("A1:B5 2-3 odd 4 odd 5"));
@@ -87,7 +93,8 @@ TEST(OddRows, include_all_that_follows_a_table_without_looking_like_it) {
                 ElementsAre("A1:C7 2-5 odd 6 odd 7"));
     EXPECT_THAT(describe_blocks(pay + "Team Nord,21,139\nMia Kern,4,36\n"),
                 ElementsAre("A1:C7 2-5,7 odd 6"));
-    EXPECT_THAT(describe_blocks(pay + "Ute Alt,,\n\nMia Kern,4,36\n"), ElementsAre("A1:C8 2-6,8"));
+    EXPECT_THAT(describe_blocks(pay + "Ute Alt,,\n\nMia Kern,4,36\n"),
+                ElementsAre("A1:C8 2-6,8 kept 6"));
     EXPECT_THAT(describe_blocks("Item,Stock,Order\nScrews,500,100\nNuts,23,3\nPins,41,7\n"),
                 ElementsAre("A1:C4 2-4"));
 }
@@ -123,7 +130,8 @@ TEST(DoubtfulHeader, gives_no_source_until_the_user_has_decided) {
     for (const char* texts :
          {"Ann Lee,Ulm\nBo Berg,Kiel\nCy Dahl,Bonn\n", "Ute Alt,absent\nBo Berg,3\nCy Dahl,4\n",
           "Gate,open\nShed,shut\nLoft,open\n"})
-        EXPECT_THAT(describe_blocks(texts), ElementsAre("A1:B3 1-3 doubtful_header"));
+        EXPECT_THAT(describe_blocks(texts),
+                    ElementsAre(testing::MatchesRegex("A1:B3 1-3 (kept 1 )?doubtful_header")));
     EXPECT_THAT(describe_blocks("Town,2025,2026\nUlm,4,6\nKiel,9,3\n"), ElementsAre("A1:C3 2-3"));
 }
 
@@ -182,7 +190,8 @@ TEST(Readings, keep_the_header_above_units_and_hints) {
 TEST(Readings, begin_no_second_table_with_a_record_or_a_heading) {
     const std::string paint = "Paint,Tin,Left\nred,1 l,3\nred,2 l,4\nred,5 l,1\n\n";
     const std::string blue = "blue,1 l\nblue,2 l\nblue,5 l\n";
-    EXPECT_THAT(describe_blocks(paint + "green,sample\n" + blue), ElementsAre("A1:C9 2-4,6-9"));
+    EXPECT_THAT(describe_blocks(paint + "green,sample\n" + blue),
+                ElementsAre("A1:C9 2-4,6-9 kept 6"));
     EXPECT_THAT(describe_blocks(paint + "Outdoor,[litres]\n" + blue),
                 ElementsAre("A1:C9 2-4,7-9 odd 6"));
 }
@@ -217,13 +226,53 @@ TEST(Readings, take_the_numbers_of_the_columns_for_neither_header_nor_record) {
 TEST(OddRows, include_a_heading_but_not_the_items_that_have_only_a_name) {
     const std::string head = "Item,Room,Count\nKettle,Hall,2\nLadder,Shed,1\n";
     const std::string items = "Rake\nHoe\nSpade\nHose,Shed,2\nBarrow\nSaw,Shed,1\n";
-    EXPECT_THAT(describe_blocks(head + "\nGarden\n" + items), ElementsAre("A1:C11 2-3,6-11 odd 5"));
-    EXPECT_THAT(describe_blocks(head + "GARDEN\n" + items), ElementsAre("A1:C10 2-3,5-10 odd 4"));
+    EXPECT_THAT(describe_blocks(head + "\nGarden\n" + items),
+                ElementsAre("A1:C11 2-3,6-11 odd 5 kept 6 kept 7 kept 8 kept 10"));
+    EXPECT_THAT(describe_blocks(head + "GARDEN\n" + items),
+                ElementsAre("A1:C10 2-3,5-10 odd 4 kept 5 kept 6 kept 7 kept 9"));
     EXPECT_THAT(describe_blocks(head + "\nGarden\nHose,Shed,2\nTools\nSaw,Shed,1\n"),
-                ElementsAre("A1:C8 2-3,6,8 odd 5 odd 7"));
+                ElementsAre("A1:C8 2-3,6-8 odd 5 kept 7"));
     EXPECT_THAT(describe_blocks(
                     "Item,Count\nHALL\nLamp,2\n\nSHED\nRake\nSaw,1\nHoe\nAxe,2\n\nLOFT\nBox,3\n"),
-                ElementsAre("A1:B12 3,6-9,12 odd 2 odd 5 odd 11"));
+                ElementsAre("A1:B12 3,6-9,12 odd 2 odd 5 kept 6 kept 8 odd 11"));
+}
+
+TEST(OddRows, keep_a_record_whose_code_has_no_digit) {
+    EXPECT_THAT(describe_blocks("Swimmer,Locker,Lap 1,Lap 2,Lap 3\nAnsa Rell,ansa20,41,42,43\n"
+                                "Cila Voss,cila22,43,42,45\nEbba Zorn,kim,,,\n"
+                                "Fito Arle,fito25,46,42,44\nJoss Eber,joss29,50,42,47\n"),
+                ElementsAre("A1:E6 2-6 kept 4"));
+}
+
+TEST(OddRows, keep_a_last_part_that_has_no_number_yet) {
+    EXPECT_THAT(describe_blocks("Part,Number,Count,Price\nFoam,260-520,4,8.8\nFeet,248-878,2,4.9\n"
+                                "Port,260-321,3,1.5\nBoard,,1,\n"),
+                ElementsAre("A1:D5 2-5 kept 5"));
+}
+
+TEST(OddRows, include_no_short_last_group) {
+    EXPECT_THAT(describe_blocks("Item,Count\nHALL\nLamp,2\nChair,40\n\nSHED\nSaw,1\nAxe,3\n"),
+                ElementsAre("A1:B8 3-4,7-8 odd 2 odd 6"));
+}
+
+TEST(OddRows, keep_the_items_of_an_inventory_in_any_order) {
+    std::vector<std::string> rows{"Kettle,Hall,2", "Ladder,Shed,1", "Hose,Shed,7", "Saw,Loft,4",
+                                  "Rake",          "Hoe",           "Garden fork", "Barrow"};
+    std::mt19937 random{1};
+    for (int round = 0; round < 100; ++round) {
+        std::ranges::shuffle(rows, random);
+        const auto file = fmt::format("Item,Room,Count\n{}\n", fmt::join(rows, "\n"));
+        EXPECT_THAT(describe_blocks(file), ElementsAre(testing::StartsWith("A1:C9 2-9 "))) << file;
+    }
+}
+
+TEST(Readings, take_long_names_for_the_header_and_not_their_numbers) {
+    const std::string name = "Number of the pupils who have taken part in ";
+    const auto names = fmt::format("District,{0}May,{0}June,{0}July,{0}all\n", name);
+    for (const std::string title : {"", "Swimming lessons,,,,\n"}) {
+        const auto file = title + names + "1,2,3,4,5\n7,30,41,52,123\n9,14,25,36,75\n4,8,9,7,24\n";
+        EXPECT_THAT(propose_source(file), HasSubstr("district?: private int"));
+    }
 }
 
 TEST(BlocksOfSheet, end_at_an_empty_column_unless_both_sides_have_the_same_rows) {

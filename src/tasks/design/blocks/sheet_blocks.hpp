@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Decides which block of a sheet is its main table, and gives the others their names.
 #pragma once
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -15,6 +16,11 @@ struct NamedBlock {
     std::string name;  // see SheetSurvey
     tables::Block block;
     SheetChoices choices;
+    std::string origin = name;  // the block from which the user has split it
+    std::string title = {};     // of such a block: the heading with which it begins
+    /// If it has no header of its own, the first row of that of `origin`.
+    std::uint64_t borrowed_row = 0;
+    bool keeps_doubtful_rows = false;
 };
 
 struct SheetBlocks {
@@ -33,6 +39,10 @@ SheetChoices& choose_block(Choices& choices, const std::string& name);
 
 /// Throws tables::ImportError.
 SheetBlocks name_blocks(const sheets::Sheet& sheet, const Choices& choices);
+
+/// Returns 0 if the block has no header, or until the user has answered: no cell of a possible
+/// record may become a name.
+int choose_header_row(const NamedBlock& named);
 
 /// Whether a block beside the main one becomes a table without the user's wish.
 bool is_clearly_table(const tables::Block& block);

@@ -30,7 +30,8 @@ std::vector<const ColumnSurvey*> list_used_columns(const SheetSurvey& survey) {
 }
 
 bool may_be_joined(const SheetSurvey& survey) {
-    return !survey.is_left_out && !survey.is_joined && survey.name == survey.sheet;
+    return !survey.is_left_out && !survey.is_joined && survey.name == survey.sheet &&
+           !survey.heading_column;
 }
 
 std::string list_sheet_names(std::span<SheetSurvey* const> group, std::string_view separator) {

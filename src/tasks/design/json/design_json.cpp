@@ -73,6 +73,7 @@ Json describe_import_options(const tables::ImportChoices& choices) {
                          {"empty_misfits", to_json_list(choices.emptied)},
                          {"encoding", choices.encoding},
                          {"header_row", choices.header_row},
+                         {"headings", choices.headings},
                          {"maps", to_json_list(choices.maps)},
                          {"no_header", choices.lacks_header},
                          {"omit_rows", choices.omitted_rows},
@@ -91,6 +92,8 @@ void describe_block(const SheetSurvey& survey, Json& described) {
     Json::Array sample;
     for (const auto& cells : survey.sample) sample.push_back(to_json_list(cells));
     described.set("odd_rows", std::move(odd_rows));
+    if (survey.picture && survey.name == survey.sheet)
+        described.set("picture", tables::describe_picture(*survey.picture));
     described.set("sample", std::move(sample));
     described.set("range", survey.range.first_row > 0 ? sheets::write_range(survey.range) : "");
 }
@@ -146,15 +149,18 @@ std::set<int> parse_row_numbers(std::span<const Json> list) {
 
 Choices parse_choices(const Json& json, bool has_protocol_3) {
     const OptionalMembers all{json,
-                              {"add_to", "drop_downs", "encoding", "erase_role", "history",
-                               "history_years", "keys_by_values", "number_label", "reasons", "role",
-                               "sheets", "sign", "time_zone", "title", "utc_offset"}};
+                              {"add_to", "drop_downs", "encoding", "erase_role", "heading_label",
+                               "history", "history_years", "keys_by_values", "number_label",
+                               "pictures", "reasons", "role", "sheets", "sign", "time_zone",
+                               "title", "utc_offset"}};
     Choices choices{.title = all.text("title"), .encoding = all.text("encoding")};
     choices.has_protocol_3 = has_protocol_3;
     choices.finds_keys_by_values = all.flag("keys_by_values") == true;
     choices.takes_drop_downs = all.flag("drop_downs") == true;
     if (!make_label(all.text("number_label")).empty())
         choices.number_label = all.text("number_label");
+    choices.keeps_doubtful_rows = choices.wants_pictures = all.flag("pictures") == true;
+    choices.heading_label = all.text("heading_label");
     choices.add_to = all.text("add_to");
     choices.time_zone = all.text("time_zone");
     choices.stated = {all.has("role"), all.has("history") || all.has("history_years"),
@@ -173,9 +179,10 @@ Choices parse_choices(const Json& json, bool has_protocol_3) {
     }
     for (const Json& item : all.list("sheets")) {
         const OptionalMembers sheet{item,
-                                    {"columns", "date_order", "decimal_mark", "header_row", "join",
-                                     "keep_rows", "label", "left_out", "name", "no_header",
-                                     "number", "omit_rows", "range", "role"}};
+                                    {"columns", "date_order", "decimal_mark", "header_row",
+                                     "headings", "join", "keep_rows", "label", "left_out", "name",
+                                     "new_tables", "no_header", "number", "omit_rows", "range",
+                                     "role", "unfold_rows"}};
         auto& chosen = choices.sheets[sheet.text("name")];
         chosen = {sheet.text("label"), sheet.flag("left_out"),
                   static_cast<int>(sheet.number("header_row", kSheetRowNumberMax)),
@@ -187,6 +194,9 @@ Choices parse_choices(const Json& json, bool has_protocol_3) {
         chosen.lacks_header = sheet.flag("no_header") == true;
         chosen.kept_rows = parse_row_numbers(sheet.list("keep_rows"));
         chosen.omitted_rows = parse_row_numbers(sheet.list("omit_rows"));
+        chosen.new_tables = parse_row_numbers(sheet.list("new_tables"));
+        chosen.headings = parse_row_numbers(sheet.list("headings"));
+        chosen.unfolded_rows = parse_row_numbers(sheet.list("unfold_rows"));
         for (const Json& inner : sheet.list("columns")) {
             const OptionalMembers column{
                 inner,

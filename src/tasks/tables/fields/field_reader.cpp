@@ -92,6 +92,7 @@ FieldReader::FieldReader(const client::ArgumentField& field, const Settings& set
             return ('_' + name + '_').contains('_' + word + '_');
         });
     };
+    keeps_all_letters_ = settings.keeps_all_letters;
     is_prose_ = field.has_format(FormatKind::text) ||
                 (length > kNameCharactersMax && !name.contains("name")) ||
                 has_word({"description", "text", "question", "comment", "note", "notes"});
@@ -120,7 +121,12 @@ void FieldReader::survey(const sheets::Cell& cell) {
             has_exported_decimals_ = false;
     }
     if (!is_text()) return;
-    date_lead_ += cell.type == CellType::date || cell.type == CellType::time ? 1 : -1;
+    const bool is_date = cell.type == CellType::date || cell.type == CellType::time;
+    date_lead_ += is_date ? 1 : -1;
+    if (!is_date && cell.shown.size() > 2 && cell.shown.size() < 6 &&
+        cell.shown.find_first_not_of("0123456789.,/-:") == std::string_view::npos &&
+        !has_only_digits(cell.shown))
+        has_date_like_ = true;
     if (is_id_) ids_.add(clean);
     values_.add(clean);
 }
@@ -373,7 +379,8 @@ void FieldReader::check_text(const sheets::Cell& cell, const std::string& clean,
     const auto warn = [&](const char* code, const std::string& rest) {
         warnings.push_back(make_remark(code, rest));
     };
-    if (!clean.contains("://") && text::may_have_lost_letter(clean, is_prose_))
+    const bool is_typed = clean == "?" || (keeps_all_letters_ && !clean.contains("\ufffd"));
+    if (!is_typed && !clean.contains("://") && text::may_have_lost_letter(clean, is_prose_))
         warn("lost_letter", "may have lost a letter. Import the original workbook, or save it as "
                             "CSV UTF-8.");
     else if (text::looks_garbled(clean))
@@ -388,9 +395,9 @@ void FieldReader::check_text(const sheets::Cell& cell, const std::string& clean,
     // The number of a day since 1900 has five digits.
     const bool is_score = templates::find_word(field_.steps.back()).is_score;
     const bool is_day_number = is_score && clean.size() == 5 && has_only_digits(clean);
-    // A column that has mostly dates or times is meant to have them.
+    // Among dates or words, a date is meant.
     const bool is_stray_date = (cell.type == CellType::date || cell.type == CellType::time) &&
-                               (date_lead_ <= 0 || is_score);
+                               ((date_lead_ <= 0 && (is_id_ || has_date_like_)) || is_score);
     if (!may_be_date_ && (is_stray_date || is_day_number ||
                           ((is_id_ || is_score) && date_lead_ <= 0 && looks_like_date(clean))))
         warn("became_date", "looks like a date, which a spreadsheet makes of values such as 1.3. "

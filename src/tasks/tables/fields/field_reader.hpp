@@ -38,7 +38,8 @@ class FieldReader {
         std::string proposed_zone = {};  // the name of `zone`, unless the user has chosen it
         bool rounds = false;             // see ImportChoices for these two
         bool empties_misfits = false;
-        bool is_zone_chosen = false;  // otherwise that of the field's contract replaces `zone`
+        bool is_zone_chosen = false;     // otherwise that of the field's contract replaces `zone`
+        bool keeps_all_letters = false;  // its format does, so somebody has typed each `?`
     };
     /// The field must outlive the reader.
     FieldReader(const client::ArgumentField& field, const Settings& settings);
@@ -87,9 +88,11 @@ class FieldReader {
     bool is_id_ = false;
     bool is_birth_;
     bool is_prose_ = false;
+    bool keeps_all_letters_ = false;
     bool may_be_date_ = false;  // a text whose name says so, such as creation_date
     DateColumn dates_;
     bool has_late_day_value_ = false;  // a date of a workbook has a day above 12
+    bool has_date_like_ = false;       // a cell such as 1.3, of which a spreadsheet can make a date
     std::int64_t date_lead_ = 0;       // of a text: its dates and times, minus its other cells
     text::TimeZone zone_;
     std::string proposed_zone_;

@@ -17,19 +17,19 @@ namespace tables {
 
 namespace {
 
-constexpr int kOddScoreMin = 3;
-constexpr std::size_t kItemBytesMax = 40;  // a longer text is a note
+constexpr std::ptrdiff_t kSentenceSpacesMin = 3;
 
 /// How the cells of one row compare with the usual ones.
 struct RowComparison {
-    std::string looks = {};  // a byte for each usual cell
-    int inputs = 0;          // the cells other than usual formulas, zeros and errors
+    int inputs = 0;  // the cells other than usual formulas, zeros and errors
     int gaps = 0;
     int text_gaps = 0;  // in usual cells other than amounts
     int confirmed = 0;
     int contradictions = 0;
-    int contradicting_texts = 0;  // the different ones
-    int formulas = 0;             // where the column has none
+    std::set<std::string_view> words_for_figures = {};
+    int remarks = 0;        // among the contradictions
+    int other_figures = 0;  // dates among numbers, and numbers among dates
+    int formulas = 0;       // where the column has none
     int numbers = 0;
     int texts = 0;
     int summaries = 0;                      // formulas over other rows, where the column has none
@@ -41,6 +41,13 @@ struct RowComparison {
     bool has_inner_summary = false;  // in a usual cell, and not beside them
 };
 
+bool is_figure_look(CellLook look) { return look == CellLook::number || look == CellLook::date; }
+bool is_lone(const RowComparison& row) { return row.inputs == 1 && row.gaps > 0; }
+/// It may have a label, but it lacks a text that the others have.
+bool has_only_figures(const RowComparison& row) {
+    return row.texts <= 1 && row.numbers > 0 && row.text_gaps > 0;
+}
+
 class OddRowFinder {
   public:
     explicit OddRowFinder(const Grid& body) : body_{body} {
@@ -51,14 +58,14 @@ class OddRowFinder {
             if (compared_[index].gaps == 0) complete_end_ = index + 1;
             if (compared_[index].inputs > 1) filled_end_ = index + 1;
         }
-        for (std::size_t index = 0; index < complete_end_; ++index)
-            ++company_[compared_[index].looks];
-        are_headings_set_off_ = find_marked_headings();
+        for (std::size_t index = 1; index < complete_end_; ++index)
+            if (is_lone(compared_[index]) && is_set_off(index)) has_headings_ = true;
     }
 
     std::vector<OddRow> run(const std::optional<sheets::Row>& header,
                             std::span<const int> merged_rows) {
         std::vector<OddRow> found;
+        int headings = 0;
         for (std::size_t index = 0; index < compared_.size(); ++index) {
             const auto row = body_.rows[index];
             if (body_.follows_empty_row(index)) note_break();
@@ -69,15 +76,17 @@ class OddRowFinder {
                 (repeats_names(body_, row, *header) ||
                  (index == 0 && compared_[0].confirmed == 0 && shares_name(row, *header))))
                 oddity = Oddity::header;
-            if (!oddity) {
+            if (oddity) found.push_back({row, *oddity});
+            if (!oddity || oddity == Oddity::unusual) {
                 sums_.add_record(row);
                 has_records_ = true;
                 is_apart_ = false;
                 continue;
             }
-            found.push_back({row, *oddity});
             if (oddity == Oddity::total) end_section(row);
-            if (oddity == Oddity::heading) has_headings_ = true;
+            // A further heading begins a further group, and no appendix.
+            if (oddity == Oddity::heading && index < complete_end_ && headings++ > 0)
+                breaks_.clear();
             if (index + 1 >= complete_end_ || compared_[index].contradictions > 1) note_break();
         }
         add_appendix(found);
@@ -109,10 +118,15 @@ class OddRowFinder {
                              ? *breaks_.begin()
                              : sums_.count_before_section();
         if (!is_end(end)) return;
+        std::map<int, OddRow> all;
+        for (const auto& one : found) all.emplace(one.row.number(), one);
         for (const auto row : records.subspan(end))
-            if (!compare(row).has_id && !has_familiar_text(row))
-                found.push_back({row, Oddity::other});
-        std::ranges::sort(found, {}, [](const OddRow& one) { return one.row.number(); });
+            if (const auto own = compare(row); !own.has_id && !has_familiar_text(row))
+                all.insert_or_assign(
+                    row.number(),
+                    OddRow{row, own.gaps + own.contradictions > 0 ? Oddity::other : Oddity::apart});
+        found.clear();
+        for (const auto& [number, one] : all) found.push_back(one);
     }
 
     /// Whether it has a full name like the others, or a text that several of them have.
@@ -158,15 +172,14 @@ class OddRowFinder {
 
     [[nodiscard]] RowComparison compare(sheets::Row row) const {
         RowComparison result;
-        std::set<std::string_view> contradicting;
         for (auto column = body_.begin; column < body_.end; ++column) {
             const auto& usual = usual_[column];
             const auto cell = row[column];
             const auto look = find_look(cell);
-            if (usual.is_filled) result.looks += static_cast<char>(look);
             if (usual.contradicts(look) && (usual.is_filled || usual.count > 2)) {
                 ++result.contradictions;
-                contradicting.insert(cell.shown);
+                if (look == CellLook::remark) ++result.remarks;
+                if (is_figure_look(usual.look)) result.words_for_figures.insert(cell.shown);
             }
             if ((column == lead_ || (identifies(column) && is_distinct(column))) &&
                 (look == CellLook::blank || (column == lead_ && usual.contradicts(look))))
@@ -179,7 +192,6 @@ class OddRowFinder {
                 if (usual.look != CellLook::number || result.numbers == 0) ++result.text_gaps;
             }
         }
-        result.contradicting_texts = static_cast<int>(contradicting.size());
         return result;
     }
 
@@ -201,7 +213,9 @@ class OddRowFinder {
             if (identifies(column)) result.has_id = true;
         }
         if (look == CellLook::number) ++result.numbers;
-        if (look == CellLook::number || look == CellLook::date || look == CellLook::any) return;
+        if (look != usual.look && is_figure_look(look) && is_figure_look(usual.look))
+            ++result.other_figures;
+        if (is_figure_look(look) || look == CellLook::any) return;
         if (result.texts++ == 0) result.label = column;
     }
 
@@ -213,17 +227,6 @@ class OddRowFinder {
     [[nodiscard]] bool is_at_edge(std::size_t index) const {
         return !has_records_ || is_apart_ || index + 1 >= complete_end_ ||
                body_.follows_empty_row(index + 1);
-    }
-
-    /// Whether its label is written unlike the cells of its column, as `All teams` is among first
-    /// names.
-    [[nodiscard]] bool has_strange_label(std::size_t index) const {
-        const auto column = compared_[index].label;
-        if (!column) return false;
-        const auto& usual = usual_[*column];
-        const std::size_t own = compared_[index].gaps == 0 ? 1 : 0;
-        return usual.count_outline(read_label(index)) <= own &&
-               usual.outlines.size() * 2 <= usual.count + 1 + own;
     }
 
     /// The numbers of the columns lose their order when somebody moves or removes a column.
@@ -252,8 +255,17 @@ class OddRowFinder {
         if (is_prepared(index))
             return row.inputs == 0 || usual_[lead_].look == CellLook::number ? Oddity::prepared
                                                                              : Oddity::other;
-        if (is_begun_record(index) || score(index) < kOddScoreMin) return std::nullopt;
-        return row.inputs == 1 && row.label ? Oddity::heading : Oddity::other;
+        if (is_lone(row) && !row.label && row.gaps > 1 && is_apart_) return Oddity::other;
+        if (row.has_id)
+            return is_lone(row) && row.gaps > 1 ? std::optional{Oddity::unusual} : std::nullopt;
+        if (row.inputs == 1 && row.remarks > 0) return Oddity::heading;
+        if (is_lone(row) && row.label) return is_heading(index) ? Oddity::heading : Oddity::unusual;
+        if (has_units_or_names(index) || is_calculation(index)) return Oddity::other;
+        const bool may_be_sum = has_only_figures(row) && is_at_edge(index);
+        const bool is_unusual = may_be_sum || is_lone(row) || row.lacks_id ||
+                                row.other_figures > row.confirmed ||
+                                row.contradictions > row.confirmed;
+        return is_unusual ? std::optional{Oddity::unusual} : std::nullopt;
     }
 
     bool is_total(std::size_t index) {
@@ -263,8 +275,10 @@ class OddRowFinder {
         if (row.summaries > 0 && (row.has_inner_summary || row.gaps > 0 || usual_count_ < 2))
             return row.inputs - row.summaries < 2 ||
                    !(row.has_id || (row.gaps == 0 && !is_at_edge(index)));
-        if (row.numbers == 0 || (row.has_id && row.gaps == 0)) return false;
         const auto label = read_label(index);
+        if (row.label == lead_ && is_total_label(label) && index + 1 == compared_.size())
+            return true;
+        if (row.numbers == 0 || (row.has_id && row.gaps == 0)) return false;
         const bool has_hint = names_statistic(label);
         if (row.texts == 1 && !row.has_id &&
             (is_total_label(label) || (has_hint && (row.gaps > 0 || is_at_edge(index)))))
@@ -286,13 +300,6 @@ class OddRowFinder {
                compared_.size() - filled_end_ > 2;
     }
 
-    [[nodiscard]] bool has_only_lead(std::size_t index) const {
-        if (index >= compared_.size()) return false;
-        const auto& row = compared_[index];
-        return row.inputs == 1 && row.label == lead_ && row.contradictions == 0 &&
-               read_label(index).size() <= kItemBytesMax;
-    }
-
     /// Whether an empty row or capitals mark a row with one cell.
     [[nodiscard]] bool is_set_off(std::size_t index) const {
         const auto label = read_label(index);
@@ -302,72 +309,40 @@ class OddRowFinder {
                 usual_[lead_].count_outline(label) == 0);
     }
 
-    /// One such mark can be chance, unless other rows with one cell follow each other, as headings
-    /// do not.
-    [[nodiscard]] bool find_marked_headings() const {
-        int marked = 0;
-        int neighbours = 0;
-        for (std::size_t index = 0; index < complete_end_; ++index) {
-            if (!has_only_lead(index)) continue;
-            if (is_set_off(index))
-                ++marked;
-            else if (has_only_lead(index + 1))
-                ++neighbours;
-        }
-        return marked > 1 || (marked == 1 && neighbours > 1);
-    }
-
-    /// Unlike a heading, an item that was only begun has the formulas of its row, or a full name
-    /// like the others, or two neighbours of its kind, or it lacks what marks the headings.
-    [[nodiscard]] bool is_begun_record(std::size_t index) const {
-        if (!has_only_lead(index) || is_set_off(index) || (is_apart_ && index >= complete_end_))
-            return false;
-        if (are_headings_set_off_ && has_records_ && index < complete_end_) return true;
-        std::size_t first = index;
-        while (index - first < 2 && has_only_lead(first - 1)) --first;
-        const bool is_in_list = has_only_lead(first + 1) && has_only_lead(first + 2) &&
-                                body_.rows[first + 2].number() == body_.rows[first].number() + 2;
-        // A list can begin with its heading.
-        if (has_headings_ || are_headings_set_off_) return is_in_list && index > first;
-        return is_in_list || compared_[index].numbers > 0 ||
-               usual_[lead_].resembles_phrase(read_label(index));
-    }
-
-    /// A row with one cell is a heading or a note, unless that is an id.
-    [[nodiscard]] int score_lone_cell(const RowComparison& row) const {
-        if (row.has_id) return row.label || row.gaps < 2 ? 0 : 3;
-        return row.gaps < 2 && !has_headings_ && !are_headings_set_off_ ? 1 : 2;
-    }
-
-    [[nodiscard]] int score(std::size_t index) const {
+    /// A lone text can also be an item that has only its name so far.
+    [[nodiscard]] bool is_heading(std::size_t index) const {
         const auto& row = compared_[index];
+        const auto& usual = usual_[*row.label];
         const auto label = read_label(index);
-        const bool has_only_figures = row.texts <= 1 && row.numbers > 0 && is_at_edge(index);
-        const bool is_mostly_other = row.contradictions > row.confirmed;
-        // A record can have `absent` in each cell, but the first row may have units.
-        int score = std::min(has_records_ ? row.contradicting_texts : row.contradictions,
-                             is_mostly_other ? 3 : 1);
-        for (const bool differs :
-             {row.gaps > 0, row.gaps * 2 > usual_count_, row.lacks_id && !row.has_id,
-              is_apart_ && (index + 1 >= complete_end_ || row.inputs == 1 || is_mostly_other),
-              is_mostly_other && !has_records_, has_only_figures && row.text_gaps > 0,
-              has_only_figures && row.text_gaps > 1 && !has_records_,
-              has_only_figures && row.formulas == row.numbers,
-              row.contradicting_texts > 1 && row.confirmed == 0,
-              is_at_edge(index) && has_strange_label(index)})
-            if (differs) ++score;
-        if (row.inputs == 1 && row.gaps > 0) {
-            score += score_lone_cell(row);
-        } else if (const auto alike = company_.find(row.looks);
-                   row.gaps > 0 && alike != company_.end() && alike->second > 2 &&
-                   alike->second * 5 > complete_end_) {
-            --score;
-        }
-        if (row.has_id) return score - 2;
-        if (row.texts > 2 && row.confirmed > row.contradictions + 1) --score;
-        if (score > 0 && (is_total_label(label) || (is_mostly_other && names_statistic(label))))
-            score += 2;
-        return score;
+        const bool is_sentence = std::ranges::count(label, ' ') >= kSentenceSpacesMin &&
+                                 usual.count_outline(label) == 0 && is_at_edge(index);
+        const bool is_misplaced = !usual.is_filled || row.contradictions > 0 ||
+                                  (row.label != lead_ && usual_[lead_].is_typed());
+        return is_set_off(index) || is_sentence || is_misplaced ||
+               (!has_records_ && has_headings_) || (is_apart_ && index >= complete_end_);
+    }
+
+    /// A later record can have `absent` in each cell, but not several different words.
+    [[nodiscard]] bool has_units_or_names(std::size_t index) const {
+        const auto& row = compared_[index];
+        const bool has_units = (row.remarks > 0 || names_statistic(read_label(index))) &&
+                               !row.words_for_figures.empty();
+        if (has_units && (is_apart_ || !has_records_)) return true;
+        if (has_records_) return row.confirmed == 0 && row.words_for_figures.size() > 1;
+        if (row.gaps == 0) return row.contradictions > std::max(row.confirmed, 1);
+        return row.contradictions > row.confirmed ||
+               (row.confirmed == 0 && has_usual_name(body_, body_.rows[index]));
+    }
+
+    /// It has figures and at most a label, or it fills few columns after the end of the table.
+    [[nodiscard]] bool is_calculation(std::size_t index) const {
+        const auto& row = compared_[index];
+        if (is_apart_ && index >= complete_end_ && row.gaps * 2 > usual_count_) return true;
+        if (!has_only_figures(row)) return false;
+        const bool is_computed = row.formulas == row.numbers;
+        const bool has_name = row.label && usual_[*row.label].look == CellLook::words;
+        return is_at_edge(index) ? (row.lacks_id && !has_name) || is_apart_ || is_computed
+                                 : row.lacks_id && is_computed;
     }
 
     Grid body_;
@@ -376,14 +351,12 @@ class OddRowFinder {
     int usual_count_ = 0;                     // of the cells that nearly all rows fill
     std::size_t lead_ = sheets::kColumnsMax;  // the first of them
     std::vector<RowComparison> compared_;
-    std::size_t complete_end_ = 0;                // the index after the last row without a gap
-    std::size_t filled_end_ = 0;                  // that after the last row with several inputs
-    std::map<std::string, std::size_t> company_;  // the number of rows, by their looks
-    bool are_headings_set_off_ = false;
+    std::size_t complete_end_ = 0;  // the index after the last row without a gap
+    std::size_t filled_end_ = 0;    // that after the last row with several inputs
+    bool has_headings_ = false;     // some are set off
     // Of the rows above the present one:
     std::set<std::size_t> breaks_;  // the number of records above each empty row, total or header
     bool has_records_ = false;
-    bool has_headings_ = false;
     bool is_apart_ = false;  // an empty row, or the end of the table, has followed the last record
 };
 
@@ -400,7 +373,10 @@ Remark describe_oddity(Oddity oddity) {
         case Oddity::numbering: return {"odd_numbering", "The row numbers the columns."};
         case Oddity::total: return {"odd_total", "The row looks like a total of other rows."};
         case Oddity::heading: return {"odd_heading", "The row looks like a heading or a note."};
+        case Oddity::unusual:
+            return {"unusual_row", "The row has fewer or other cells than the rest."};
         case Oddity::prepared:
+        case Oddity::apart:
         case Oddity::other: return {"odd_row", "The row does not look like the other rows."};
     }
     std::unreachable();

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-// A row is a record because it looks like the other rows of its table.
+// Finds the rows of a table that do not look like its records.
 //
-// Each way in which a row differs from the usual row counts against it, and an id like those of the
-// others counts for it.  No single difference decides, because a record may be incomplete or have
-// one odd cell.  Only a row that is computed from the others, or repeats the header, needs no
-// second one.
+// A row is left out only if it is a total, a note, a heading or a part of the header.  One that
+// merely lacks cells, or has a text of another shape, stays a record and is marked.  The user sees
+// both in the picture of the sheet, so further rules would gain little.
 #pragma once
 #include <cstdint>
 #include <optional>
@@ -23,6 +22,8 @@ enum class Oddity : std::uint8_t {
     total,
     heading,
     other,
+    apart,    // it would fit, but it follows the end of the table
+    unusual,  // it is a record
 };
 
 struct OddRow {

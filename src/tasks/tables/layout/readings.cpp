@@ -58,7 +58,7 @@ class HeaderReading {
         bool has_figures = false;  // a record so far
         for (const auto& [row, oddity] : find_odd_rows(body_, header_, {})) {
             odd.insert(row.number());
-            if (oddity == Oddity::other) ++strange;
+            if (oddity == Oddity::other || oddity == Oddity::apart) ++strange;
         }
         for (std::size_t at = 0; at < body_.rows.size(); ++at) {
             const auto row = body_.rows[at];
@@ -173,6 +173,11 @@ std::size_t find_unnamed_columns(const Grid& table) {
 }  // namespace
 
 HeaderChoice choose_header(const Grid& grid, std::size_t guess) {
+    if (guess > 0 && numbers_columns(grid, grid.rows[guess]) &&
+        has_only_words(grid, grid.rows[guess - 1]) &&
+        grid.list_filled(grid.rows[guess - 1]).size() * 2 >
+            grid.list_filled(grid.rows[guess]).size())
+        return {guess - 1};
     const HeaderReading first{grid, guess};
     if (!first.has_signs()) return {guess};
     std::vector<std::pair<int, std::size_t>> others;

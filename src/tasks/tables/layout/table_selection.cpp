@@ -7,12 +7,14 @@
 #include <cctype>
 #include <charconv>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <ranges>
 #include <utility>
 
 #include "tables/layout/odd_rows.hpp"
 #include "tables/layout/sheet_header.hpp"
+#include "text/normal_form.hpp"
 
 namespace tables {
 
@@ -96,6 +98,38 @@ sheets::Rows name_last_columns(const sheets::Sheet& sheet, const ImportChoices& 
     return rows;
 }
 
+/// Removes the headings from the area, and returns their texts by their rows.
+std::map<int, std::string> take_headings(Area& area, const std::set<int>& rows) {
+    std::map<int, std::string> headings;
+    for (const auto row : area.rows)
+        if (rows.contains(row.number())) headings[row.number()] = read_heading(area.grid(), row);
+    if (headings.size() < rows.size())
+        refuse_selection("headings", write_row_list(rows),
+                         "A row in --headings is empty, or is not in the table.");
+    std::erase_if(area.rows, [&](sheets::Row row) { return rows.contains(row.number()); });
+    return headings;
+}
+
+/// Each row below the header gets the last heading above it.
+sheets::Rows add_heading_column(const sheets::Rows& rows, int header_row,
+                                const std::map<int, std::string>& headings) {
+    const auto end = Area{rows, kWholeSheet}.grid().end;
+    if (end == sheets::kColumnsMax)
+        refuse_selection("headings", "", "The table has no room for a further column.");
+    sheets::Rows extended;
+    for (std::size_t index = 0; index < rows.size(); ++index) {
+        const auto row = rows[index];
+        const auto below = headings.upper_bound(row.number());
+        std::string_view text = row.number() == header_row ? "Heading" : "";
+        if (row.number() > header_row && below != headings.begin()) text = std::prev(below)->second;
+        for (std::size_t column = 0; column < end; ++column)
+            extended.add_cell(row.number(), column, row[column]);
+        extended.add_cell(row.number(), end, {text, text});
+        extended.end_row(row.number(), end + 1, row.is_hidden());
+    }
+    return extended;
+}
+
 }  // namespace
 
 Area::Area(const sheets::Rows& all, const sheets::CellRange& within) : range{within} {
@@ -118,6 +152,15 @@ Area::Area(const sheets::Rows& all, const sheets::CellRange& within) : range{wit
     while (!columns[range.last_column]) --range.last_column;
 }
 
+bool ends_header_of_two_rows(const sheets::Rows& rows, sheets::CellRange range) {
+    const auto lower = range.last_row;
+    range.first_row = lower - 1;
+    range.last_row = lower + 1;
+    const Area top{rows, range};
+    return !top.rows.empty() && top.range.first_row < lower &&
+           begins_header_of_two_rows(copy_cells(top.grid()), 0);
+}
+
 void refuse_unreadable(const sheets::Refusal& refusal) {
     throw ImportError{{"unreadable", refusal.message, Json::object({{"reason", refusal.code}})}};
 }
@@ -132,6 +175,12 @@ sheets::Rows copy_cells(const Grid& grid) {
     sheets::Rows rows;
     for (const auto row : grid.rows) copy_row(rows, grid, row);
     return rows;
+}
+
+std::string read_heading(const Grid& grid, sheets::Row row) {
+    std::string heading;
+    for (const auto column : grid.list_filled(row)) heading.append(row[column].shown).append(" ");
+    return text::clean(heading);
 }
 
 sheets::CellRange parse_range(const std::string& text) {
@@ -200,12 +249,15 @@ std::vector<RowNote> select_table(sheets::Sheet& sheet, const ImportChoices& cho
                          "A table without a header has no row for it.");
     std::vector<RowNote> notes;
     int header_row = choices.header_row;
-    if (has_range || choices.lacks_header || !choices.omitted_rows.empty()) {
+    std::map<int, std::string> headings;
+    if (has_range || choices.lacks_header || !choices.omitted_rows.empty() ||
+        !choices.headings.empty()) {
         const auto range = has_range ? parse_range(choices.range) : kWholeSheet;
         const auto omitted = parse_row_list("omit-rows", choices.omitted_rows);
         Area area{sheet.rows, range};
         if (!omitted.empty()) notes = describe_omitted_rows(sheet, area, omitted, choices);
         std::erase_if(area.rows, [&](sheets::Row row) { return omitted.contains(row.number()); });
+        headings = take_headings(area, parse_row_list("headings", choices.headings));
         if (area.rows.empty())
             refuse_selection("range", choices.range,
                              "No cell is left. Correct --range or --omit-rows.");
@@ -225,6 +277,10 @@ std::vector<RowNote> select_table(sheets::Sheet& sheet, const ImportChoices& cho
     }
     if (!choices.lacks_header) join_header_rows(sheet.rows, header_row);
     if (has_range || choices.lacks_header) sheet.rows = name_last_columns(sheet, choices);
+    if (headings.empty()) return notes;
+    if (header_row == 0 || choices.lacks_header)
+        header_row = sheet.rows[choices.lacks_header ? 0 : guess_header_index(sheet.rows)].number();
+    sheet.rows = add_heading_column(sheet.rows, header_row, headings);
     return notes;
 } catch (const sheets::Refusal& refusal) {
     refuse_unreadable(refusal);

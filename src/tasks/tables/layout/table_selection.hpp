@@ -31,6 +31,9 @@ struct Area {
     std::size_t cells = 0;
 };
 
+/// Whether the last row of the range and the one above it are one header.
+bool ends_header_of_two_rows(const sheets::Rows& rows, sheets::CellRange range);
+
 /// Throws the refusal of a reader as an ImportError.
 [[noreturn]] void refuse_unreadable(const sheets::Refusal& refusal);
 
@@ -38,6 +41,9 @@ struct Area {
 sheets::Rows copy_cells(const Grid& grid);
 /// Appends the cells of the row that lie in the columns of the grid.
 void copy_row(sheets::Rows& rows, const Grid& grid, sheets::Row row);
+
+/// Returns the texts of a row as one line.
+std::string read_heading(const Grid& grid, sheets::Row row);
 
 /// Reads `A1:D40` or `A:D`.  Throws ImportError.
 sheets::CellRange parse_range(const std::string& text);
@@ -54,6 +60,7 @@ void note_rows(const std::set<int>& rows, const char* code, const char* sentence
 
 /// Keeps only the cells that `range`, `omitted_rows` and `lacks_header` select, and makes one row
 /// of a header of two.  In a range, a last column without a name gets one, such as `Column 4`.
+/// The rows in `headings` become a further column.
 /// Returns notes on the rows that it has left out.  Throws ImportError.
 std::vector<RowNote> select_table(sheets::Sheet& sheet, const ImportChoices& choices);
 
