@@ -4,6 +4,7 @@ import {expect} from "@playwright/test";
 import {applyChange, chooseInHeading} from "./columns.js";
 import {signIn, test} from "./fixtures.js";
 import {expectCell, follow, followUnderMore, openTable, takePicture} from "./grid.js";
+import {chooseRow, findPicture, findState} from "./picture.js";
 import {chooseWorkbook} from "./workbooks.js";
 
 const DUES = [
@@ -33,6 +34,7 @@ test.describe(() => {
     const main = office.locator("main");
     const [dues, cash, notes] = ["Dues", "Cash", "Notes"].map((name) => findSection(office, name));
     const file = `${node.folder}/Club.xlsx`;
+    const picture = findPicture(office, "Dues");
 
     await test.step("a clean workbook gets no question", async () => {
       await follow(office, "New register");
@@ -43,9 +45,11 @@ test.describe(() => {
         /One of Holders\s+Public/,
         /Expires.*Computed/,
       ]);
-      await expect(licences.locator("tbody tr").first()).toContainText("Market stall");
+      await expect(findPicture(office, "Licences")).toContainText("Market stall");
       await expect(main.locator(".question, .note")).toHaveCount(0);
-      await expect(main.locator("input, select, button, summary, a")).toHaveCount(9);
+      await expect(
+        main.locator("input, select, button:not(.sheet-picture *), summary, a"),
+      ).toHaveCount(9);
       await click(main, "Back");
     });
 
@@ -66,39 +70,23 @@ test.describe(() => {
         Cash: CASH,
         Notes: ["Read me", "Ask the treasurer before a change.", "All dues are paid in March."],
       });
-      await expect(dues.locator(".odd-rows li")).toContainText(["Row 2 Total · 150"]);
-      await expect(dues.getByRole("button", {pressed: true})).toHaveText("Leave out");
-      await click(dues, "Keep");
+      await expect(findState(picture, 2)).toHaveText("2 left out");
+      await chooseRow(picture, 2, "Record");
       await expect(dues.locator("h2")).toHaveText("Dues 6 rows");
-      await click(dues, "Leave out");
+      await chooseRow(picture, 2, "Leave out");
       await expect(dues.locator("h2")).toHaveText("Dues 5 rows");
     });
 
     await test.step("a further row can be left out", async () => {
       await click(dues, "Adjust: Dues");
       await dues.getByLabel("Type: ID").selectOption("string"); // so that any text can be an id
-      const field = dues.getByLabel("Rows to leave out");
-      await field.fill("the last");
-      await field.blur();
-      await expect(dues).toContainText("Write it like this: 7, 12");
-      await field.fill("5");
-      await field.blur();
+      await chooseRow(picture, 5, "Leave out");
       await expect(dues.locator("h2")).toHaveText("Dues 4 rows");
-    });
-
-    await test.step("cells that are no table are refused at their field", async () => {
-      const field = dues.locator(".place").first();
-      for (const range of ["X200:Z300", "", "E96:A2", ""]) {
-        await field.locator("input").fill(range);
-        await field.locator("input").blur();
-        await expect(field.getByRole("alert")).toHaveText(range ? [/no table of their own/] : []);
-        await expect(main).not.toContainText("--");
-      }
     });
 
     await test.step("a sheet that is left out can be taken", async () => {
       await click(notes, "Include: Notes");
-      await expect(notes.locator("table")).toContainText("Ask the treasurer");
+      await expect(findPicture(office, "Notes")).toContainText("Ask the treasurer");
       await click(notes, "Adjust: Notes");
       await click(notes, "Leave this table out: Notes");
       await expect(notes.locator("h2")).toHaveText("Notes is left out");

@@ -5,6 +5,7 @@ import {expect} from "@playwright/test";
 import {checkAccessibility} from "./accessibility.js";
 import {test} from "./fixtures.js";
 import {expectCell, follow, openTable, takePicture} from "./grid.js";
+import {findPicture, findState} from "./picture.js";
 import {chooseWorkbook} from "./workbooks.js";
 
 test.use({nodeScript: "lone_office.py"});
@@ -75,7 +76,7 @@ test("a workbook becomes what its owner answers", async ({office, usualRegister:
   await test.step("sheets with the same columns become one table", async () => {
     await findQuestion("Altos, Tenors have the same columns").getByLabel(/^Yes/).check();
     await expect(findTable("Choir").locator("h2")).toHaveText("Choir 6 rows");
-    await expect(findTable(/^Tenors/).locator(".odd-rows li")).toContainText(["Row 5 Total"]);
+    await expect(findState(findPicture(office, "Tenors"), 5)).toHaveText("5 left out");
     await checkAccessibility(office, "proposal_questions");
     await takePicture(office, "proposal_questions");
     await office.getByLabel("may be public permanently").check();

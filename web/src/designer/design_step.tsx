@@ -3,7 +3,7 @@
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import type {ChosenFile} from "../import/file_drop";
-import {valuesOf} from "../import/preview";
+import {FileError, valuesOf} from "../import/preview";
 import {describeFailure} from "../import/remarks";
 import {SwitchOffer} from "../members/protocol_switch";
 import {findOwnZone} from "../registers/time_zone";
@@ -19,12 +19,11 @@ import {type Ticks, followRegister, planGrants} from "./access";
 import {TextField} from "./controls";
 import {isRegistered, titleRegistration} from "./parts";
 import {type Plan, planSheets} from "./plan";
-import {addDefaults, findSheetChoices, listRoles, replaceSheetChoices} from "./proposal/choices";
+import {addDefaults, listRoles} from "./proposal/choices";
 import {labelRegister} from "./proposal/destination";
-import {isAboutPlace} from "./proposal/place_fields";
+import {FileSections} from "./proposal/file_sections";
 import {usePublished} from "./proposal/published";
 import {RulesSection} from "./proposal/rules_section";
-import {SheetSection} from "./proposal/sheet_section";
 import {register} from "./registration";
 import {
   type Answer,
@@ -50,6 +49,21 @@ type FormProps = Props & {
   choices: Choices;
   onChange: (part: Partial<Choices>) => void;
 };
+
+const isAboutPlace = (error: unknown): boolean =>
+  error instanceof FileError &&
+  error.remark.code === "bad_choice" &&
+  ["range", "header-row", "headings"].includes(String(error.remark.params.option));
+
+const Refusal = ({onUndo}: {onUndo: () => void}): JSX.Element => (
+  <div class="refused-place" role="alert">
+    <Note
+      kind="bad"
+      title={t.designer.badPlace}
+      buttons={<Button onClick={onUndo}>{t.designer.takeBack}</Button>}
+    />
+  </div>
+);
 
 function SizeNote({proposal}: {proposal: Proposal}): JSX.Element | null {
   const {designer} = t;
@@ -113,6 +127,7 @@ function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.E
     ...(existing && followRegister(contract, roles)),
     ...ticksByRegister.get(existing && contract),
   };
+  const isRefused = isAboutPlace(answer.error);
   // The same design finishes a registration that was interrupted in another browser.
   const [next, ...further] = compiled.filter(({draft}) => !isRegistered(draft?.contract.source));
   const isBegun = !!next && next !== compiled[0];
@@ -151,17 +166,13 @@ function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.E
       )}
       {conflict}
       <Limits proposal={proposal} />
-      {proposal.sheets.map((sheet) => (
-        <SheetSection
-          key={sheet.name}
-          sheet={sheet}
-          sheets={proposal.sheets}
-          chosen={findSheetChoices(choices, sheet.name)}
-          onChange={(chosen) => onChange(replaceSheetChoices(choices, chosen))}
-          accepted={isAboutPlace(answer.error) ? findSheetChoices(accepted, sheet.name) : undefined}
-          onEncoding={(encoding) => onChange({encoding})}
-        />
-      ))}
+      <FileSections
+        sheets={proposal.sheets}
+        choices={choices}
+        isBusy={answer.isLoading}
+        onChange={onChange}
+      />
+      {isRefused && <Refusal onUndo={() => onChange({sheets: accepted.sheets})} />}
       <RulesSection
         proposal={proposal}
         choices={choices}
@@ -181,7 +192,7 @@ function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.E
         compiled={conflict ? undefined : next}
         further={further}
         files={[]}
-        error={isAboutPlace(answer.error) ? new Error(designer.badPlace) : answer.error}
+        error={isRefused ? undefined : answer.error}
         isReady={!answer.isLoading && !answer.error && published.isConfirmed}
         onSubmit={submit}
         labels={
@@ -204,6 +215,8 @@ export function DesignStep(props: Props): JSX.Element {
     sheets: [],
     drop_downs: true,
     keys_by_values: true,
+    pictures: true,
+    heading_label: t.import.picture.headingLabel,
     utc_offset: -new Date().getTimezoneOffset(),
     time_zone: findOwnZone(),
     number_label: t.designer.numberLabel,

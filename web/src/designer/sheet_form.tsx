@@ -7,7 +7,6 @@ import {t} from "../texts";
 import {hasProtocol3} from "./columns";
 import {TextField, Tick, listDecimals} from "./controls";
 import {type SheetProps, changeColumn} from "./proposal/choices";
-import {PlaceFields} from "./proposal/place_fields";
 import {
   describeFormula,
   describeMisfits,
@@ -158,7 +157,6 @@ export function SheetForm(props: SheetProps): JSX.Element {
         value={chosen.label ?? sheet.label}
         onChange={(label) => onChange({...chosen, label})}
       />
-      {!sheet.joined && <PlaceFields {...props} />}
       {hasProtocol3() && (
         <Tick
           label={designer.number}

@@ -2,6 +2,7 @@
 import type {ComponentChildren as Children} from "preact";
 import {t} from "../texts";
 import {Button, Note} from "../ui/basics";
+import {SourcePicture} from "./picture/source_picture";
 import {isOpen} from "./preview";
 import {FileNotes, OpenQuestions, Questions, nameColumn} from "./questions";
 import {describeFailure} from "./remarks";
@@ -97,10 +98,11 @@ type Props = {source: Source; onCheck: () => void; onBack: () => void; children:
 export function ColumnsStep({source, onCheck, onBack, children}: Props) {
   const retry = <Button onClick={() => source.read()}>{t.common.retry}</Button>;
   return <section>
-    <FileNotes source={source}/>
+    <FileNotes source={source} isPictured={!!source.layout.value!.picture}/>
     {children}
     <Questions source={source} onAnswer={() => source.read()}/>
     <Columns source={source}/>
+    <SourcePicture source={source}/>
     <div role="status" class="after">
       {source.error.value
         ? <Note kind="bad" title={describeFailure(source.error.value)} buttons={retry}/>

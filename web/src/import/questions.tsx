@@ -7,6 +7,7 @@ import {t} from "../texts";
 import {formatNumber, labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
 import {isOpen} from "./preview";
+import {PICTURED_NOTES} from "./picture/model";
 import {describeRemark} from "./remarks";
 import {type Asked, type Source, parseAssignment} from "./source";
 
@@ -123,8 +124,11 @@ export function OpenQuestions({source}: {source: Source}): JSX.Element | null {
   );
 }
 
-export function FileNotes({source}: {source: Source}): JSX.Element | null {
-  const {notes} = source.layout.value!;
+export function FileNotes(props: {source: Source; isPictured?: boolean}): JSX.Element | null {
+  const {source, isPictured} = props;
+  const notes = source.layout.value!.notes.filter(
+    ({remark}) => !isPictured || !PICTURED_NOTES.has(remark.code),
+  );
   const texts = notes
     .slice(0, NOTES_MAX)
     .map(({row, remark}) => describeRemark({...remark, params: {row, ...remark.params}}, source));

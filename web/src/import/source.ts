@@ -30,6 +30,9 @@ export class Source {
   #controller = new AbortController();
   #isOutdated = false;
   #options: Options = {};
+  #unfolded: number[] = [];
+  /** Whether each row that the user has chosen in the picture is a record. */
+  #rows = new Map<number, boolean>();
   /** The field of each column that the user has assigned, in the order of joins.  "" omits it. */
   #assigned = new Map<number, string>();
 
@@ -53,7 +56,10 @@ export class Source {
       if (path && columns.length > 1) joins.push(`${columns.join("+")}=${path}`);
       else maps.push(...columns.map((column) => `${column}=${path}`));
     }
-    return {own_time_zone: findOwnZone(), ...this.#options, maps, joins};
+    const listRows = (areRecords: boolean): string =>
+      [...this.#rows].flatMap(([row, isRecord]) => (isRecord === areRecords ? row : [])).join();
+    const rows = this.#rows.size > 0 && {keep_rows: listRows(true), omit_rows: listRows(false)};
+    return {own_time_zone: findOwnZone(), ...this.#options, ...rows, maps, joins};
   }
 
   /** It ends the requests about this file. */
@@ -80,7 +86,8 @@ export class Source {
     if (this.isReading.value) return;
     this.isReading.value = true;
     this.#isOutdated = false;
-    const {target, file, options} = this;
+    const {target, file} = this;
+    const options = {...this.options, unfold_rows: this.#unfolded};
     try {
       const {layout} = await staySignedIn(
         requestPreview({action: target.name, file, options, signal: this.signal}),
@@ -105,6 +112,12 @@ export class Source {
     this.error.value = undefined;
   }
 
+  /** Shows the folded rows below this one in the picture. */
+  unfold(row: number): void {
+    this.#unfolded.push(row);
+    void this.read();
+  }
+
   stop(): void {
     this.#controller.abort();
   }
@@ -127,12 +140,19 @@ export class Source {
 
   chooseSheet(sheet: string): void {
     this.#options = {sheet};
+    this.#rows.clear();
+    this.#unfolded = [];
     this.#forgetColumns(({option}) => option === "sheet");
   }
 
   chooseHeaderRow(row: number): void {
     this.#options.header_row = row;
+    this.#rows.delete(row);
     this.#forgetColumns(({option}) => option === "sheet" || option === "encoding");
+  }
+
+  chooseRow(row: number, isRecord: boolean): void {
+    this.#rows.set(row, isRecord);
   }
 
   /** Gives a column a field, or none.  With `joins`, the field keeps the columns that it has. */

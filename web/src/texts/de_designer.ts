@@ -21,30 +21,10 @@ const texts: DesignerTexts = {
     adjust: "Anpassen",
     leaveTableOut: "Diese Tabelle weglassen",
     isLeftOut: "wird weggelassen",
-    range: "Zellen",
-    omitRows: "Zeilen weglassen",
-    writeLike: (example) => `Schreiben Sie es so: ${example}`,
-    badPlace:
-      "Die gewählten Zellen oder Zeilen ergeben keine Tabelle. Ändern Sie sie unter Anpassen.",
-    badPlaces: {
-      range: "Das ist keine eigene Tabelle. Nennen Sie die Zellen links oben und rechts unten.",
-      header_row: "Diese Zeile ist leer, weggelassen oder außerhalb der Tabelle.",
-      omit_rows: "Die Tabelle braucht ihre Kopfzeile und mindestens eine Zeile.",
-    },
-    noHeader: "Keine Zeile benennt die Spalten",
+    badPlace: "Diese Wahl ergibt keine Tabelle.",
+    takeBack: "Zurücknehmen",
     isHeader: "Sie benennt die Spalten und wird öffentlich:",
     isRecord: "Sie ist ein Eintrag:",
-    oddRows: {
-      title: (count) =>
-        count === "1"
-          ? "1 Zeile sieht anders aus als die übrigen. Ist sie ein Eintrag?"
-          : `${count} Zeilen sehen anders aus als die übrigen. Sind sie Einträge?`,
-      keep: "Behalten",
-      keepAll: "Alle behalten",
-      leaveAllOut: "Alle weglassen",
-      showAll: "Alle zeigen",
-      showFewer: "Weniger zeigen",
-    },
     rules: {
       title: "Rechte und Verlauf",
       nobody: "niemand",

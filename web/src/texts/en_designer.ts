@@ -23,29 +23,10 @@ const texts = {
     adjust: "Adjust",
     leaveTableOut: "Leave this table out",
     isLeftOut: "is left out",
-    range: "Cells",
-    omitRows: "Rows to leave out",
-    writeLike: (example: string): string => `Write it like this: ${example}`,
-    badPlace: "The cells or rows that you chose give no table. Correct them under Adjust.",
-    badPlaces: {
-      range: "These cells are no table of their own. Name its top left and bottom right cell.",
-      header_row: "This row is empty, left out, or outside the table.",
-      omit_rows: "The table needs its header and at least one row.",
-    },
-    noHeader: "No row names the columns",
+    badPlace: "That choice gives no table.",
+    takeBack: "Take it back",
     isHeader: "It names the columns, and becomes public:",
     isRecord: "It is a record:",
-    oddRows: {
-      title: (count: string): string =>
-        count === "1"
-          ? "1 row does not look like the others. Is it a record?"
-          : `${count} rows do not look like the others. Are they records?`,
-      keep: "Keep",
-      keepAll: "Keep all",
-      leaveAllOut: "Leave all out",
-      showAll: "Show all",
-      showFewer: "Show fewer",
-    },
     rules: {
       title: "Rights and history",
       nobody: "nobody",

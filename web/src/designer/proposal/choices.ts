@@ -10,8 +10,6 @@ export type SheetProps = {
   sheet: Sheet;
   sheets: Sheet[];
   chosen: SheetChoices;
-  /** While the node refuses the place of a table, these are the last choices that it took. */
-  accepted?: SheetChoices;
   onChange: (chosen: SheetChoices) => void;
   onEncoding: (encoding: string) => void;
 };

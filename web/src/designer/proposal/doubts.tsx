@@ -1,32 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the user must decide or know about a sheet.  A clean sheet has none of this.
 import type {JSX} from "preact";
-import type {NodeRemark} from "../../import/preview";
+import {PICTURED_NOTES} from "../../import/picture/model";
 import {t} from "../../texts";
 import {formatNumber} from "../../texts/format";
 import {Note} from "../../ui/basics";
 import type {Column, Sheet} from "../requests";
 import {Formula} from "../sheet_form";
 import type {SheetProps} from "./choices";
-import {OddRows} from "./odd_rows";
 import {Questions} from "./questions";
 import {describeMisfits, describeNote, listTakenColumns, nameColumn} from "./wording";
 
 /** These notes are about nothing that a record would have. */
-const HARMLESS = new Set([
-  "title_row",
-  "repeated_header",
-  "omitted_rows",
-  "numbering_rows",
-  "joined_rows_of",
-  "left_formats",
-  "left_validations",
-  "left_drop_downs",
-]);
-
-/** Single cells outside a table are titles or remarks. */
-const isHarmless = ({code, params}: NodeRemark): boolean =>
-  HARMLESS.has(code) || (code === "outside_table" && !String(params.cells).includes(":"));
+const HARMLESS = new Set(["joined_rows_of", "left_formats", "left_validations", "left_drop_downs"]);
 
 function KeyNote({sheet}: {sheet: Sheet}): JSX.Element | null {
   const {columns, key_fault: fault, key_faults: count} = sheet;
@@ -63,7 +49,9 @@ function Losses({sheet, sheets}: SheetProps): JSX.Element {
   const describe = (areHarmless: boolean): string[] => [
     ...new Set(
       sheet.notes
-        .filter(({remark}) => remark.code !== "odd_rows" && isHarmless(remark) === areHarmless)
+        .filter(
+          ({remark: {code}}) => !PICTURED_NOTES.has(code) && HARMLESS.has(code) === areHarmless,
+        )
         .map(describeNote),
     ),
   ];
@@ -100,7 +88,6 @@ function Losses({sheet, sheets}: SheetProps): JSX.Element {
 export const Doubts = (props: SheetProps): JSX.Element => (
   <>
     <Questions {...props} />
-    <OddRows {...props} />
     {!props.sheet.left_out && <KeyNote sheet={props.sheet} />}
     <Losses {...props} />
   </>

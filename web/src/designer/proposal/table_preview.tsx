@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-// A table as it will be, with its first rows.
+// The columns of a table as they will be.  One that no picture shows also has its first rows.
 import type {JSX} from "preact";
 import {t} from "../../texts";
 import type {Sheet} from "../requests";
 import {type TakenColumn, isReference, listTakenColumns, nameProposedType} from "./wording";
-
-const SHOWN_ROWS = 3;
 
 type Shown = Pick<TakenColumn, "name" | "type" | "key" | "public" | "index">;
 
@@ -41,7 +39,7 @@ function ColumnHeading({column, sheets}: {column: Shown; sheets: Sheet[]}): JSX.
 export function TablePreview({sheet, sheets}: {sheet: Sheet; sheets: Sheet[]}): JSX.Element {
   const number = {name: t.designer.numberLabel, type: "number", key: true, public: true, index: -1};
   const columns: Shown[] = [...(sheet.number ? [number] : []), ...listTakenColumns(sheet)];
-  const rows = sheet.rows > sheet.sample.length ? sheet.sample.slice(0, SHOWN_ROWS) : sheet.sample;
+  const rows = sheet.joined || sheet.list_of ? sheet.sample : [];
   return (
     <div class="table-preview" role="group" aria-label={sheet.label} tabIndex={0}>
       <table>
