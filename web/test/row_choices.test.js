@@ -44,7 +44,8 @@ test("a row outside all tables extends its neighbour, or begins one", () => {
   assert.deepEqual([range, header_row], ["A1:B3", 1]);
 });
 
-test("a header that is left out passes to the next row", () => {
-  assert.equal(choose("left_out", 2).header_row, 3);
+test("a header that is left out makes no record a header", () => {
+  const {no_header, omit_rows} = choose("left_out", 2);
+  assert.deepEqual([no_header, omit_rows], [true, [2]]);
   assert.equal(choose("record", 2).no_header, true);
 });

@@ -430,13 +430,18 @@ std::optional<SheetPicture> ImportFile::draw() const {
     PicturedTable table{{"", "", Area{all_rows_, range}.range}, header_row};
     table.headings = parse_row_list("headings", choices_.headings);
     for (const auto index : layout_.body()) table.records.push_back(sheet_.rows[index].number());
-    for (const auto& [row, oddity] : list_odd_rows())
+    const auto odd = list_odd_rows();
+    for (const auto& [row, oddity] : odd)
         table.doubts.emplace(row.number(), describe_oddity(oddity));
     auto picture = draw_sheet(all_rows_, {&table, 1}, *choices_.unfolded_rows);
+    // The page adds no record for an odd row either.
+    const bool has_odd_rows =
+        std::ranges::any_of(odd, [](const OddRow& one) { return one.oddity != Oddity::unusual; });
     // The picture must stay while the user works in it.
     const bool has_choices = !choices_.kept_rows.empty() || !choices_.headings.empty();
-    return picture.leaves_out_cells || has_choices ? std::optional{std::move(picture)}
-                                                   : std::nullopt;
+    return picture.leaves_out_cells || has_odd_rows || has_choices
+               ? std::optional{std::move(picture)}
+               : std::nullopt;
 }
 
 void ImportFile::warn_of_shape(sheets::Row source_row, ImportRow& row) const {

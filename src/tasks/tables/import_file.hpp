@@ -65,7 +65,8 @@ class ImportFile {
     [[nodiscard]] std::size_t size() const { return layout_.body().size(); }
     /// Returns what the cells of a row of data show, with the user's edits.
     [[nodiscard]] std::vector<std::string> cells(std::size_t index) const;
-    /// Returns nothing unless the choices ask for a picture, and the import leaves a cell out.
+    /// Returns nothing unless the choices ask for a picture, and a cell is left out or a row is
+    /// odd.
     [[nodiscard]] std::optional<SheetPicture> draw() const;
 
   private:

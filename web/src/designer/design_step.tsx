@@ -36,7 +36,7 @@ import {
 } from "./requests";
 import {Submit, titleChange} from "./submit";
 
-type Design = {proposal: Proposal; compiled: Compiled[]; accepted: Choices};
+type Design = {proposal: Proposal; compiled: Compiled[]};
 type Props = {
   file: ChosenFile;
   /** A contract of the register that gets the tables.  Without one, they become a new register. */
@@ -54,16 +54,6 @@ const isAboutPlace = (error: unknown): boolean =>
   error instanceof FileError &&
   error.remark.code === "bad_choice" &&
   ["range", "header-row", "headings"].includes(String(error.remark.params.option));
-
-const Refusal = ({onUndo}: {onUndo: () => void}): JSX.Element => (
-  <div class="refused-place" role="alert">
-    <Note
-      kind="bad"
-      title={t.designer.badPlace}
-      buttons={<Button onClick={onUndo}>{t.designer.takeBack}</Button>}
-    />
-  </div>
-);
 
 function SizeNote({proposal}: {proposal: Proposal}): JSX.Element | null {
   const {designer} = t;
@@ -116,7 +106,7 @@ function findConflict({contract, register: existing}: Proposal): JSX.Element | n
 
 function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.Element {
   const {designer} = t;
-  const {proposal, compiled, accepted} = answer.last!;
+  const {proposal, compiled} = answer.last!;
   const {contract, register: existing} = proposal;
   // A tick for a new register must not give a role in one that exists.
   const [ticksByRegister, setTicks] = useState(new Map<string | undefined, Ticks>());
@@ -170,9 +160,9 @@ function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.E
         sheets={proposal.sheets}
         choices={choices}
         isBusy={answer.isLoading}
+        isRefused={isRefused}
         onChange={onChange}
       />
-      {isRefused && <Refusal onUndo={() => onChange({sheets: accepted.sheets})} />}
       <RulesSection
         proposal={proposal}
         choices={choices}
@@ -226,7 +216,7 @@ export function DesignStep(props: Props): JSX.Element {
   const versions = addTo && listParts(addTo).map(({version}) => version);
   const answer = useAnswer([sent, versions], async (signal): Promise<Design> => {
     const proposal = await propose(file.bytes, sent, signal);
-    return {proposal, compiled: await compileEach(proposal.contracts, signal), accepted: sent};
+    return {proposal, compiled: await compileEach(proposal.contracts, signal)};
   });
   if (answer.last)
     return (

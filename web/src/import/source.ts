@@ -4,6 +4,7 @@ import type {LedgerFunction} from "jotchain/types";
 import {findOwnZone} from "../registers/time_zone";
 import {staySignedIn} from "../state/activity";
 import {type Field, listFields} from "./field";
+import type {RowChoice} from "./picture/model";
 import {type Layout, type Options, type Question, requestPreview} from "./preview";
 
 /** A question, with the value that the user has chosen or that the node proposes. */
@@ -31,8 +32,8 @@ export class Source {
   #isOutdated = false;
   #options: Options = {};
   #unfolded: number[] = [];
-  /** Whether each row that the user has chosen in the picture is a record. */
-  #rows = new Map<number, boolean>();
+  /** What the user has chosen in the picture. */
+  #rows = new Map<number, RowChoice>();
   /** The field of each column that the user has assigned, in the order of joins.  "" omits it. */
   #assigned = new Map<number, string>();
 
@@ -56,9 +57,13 @@ export class Source {
       if (path && columns.length > 1) joins.push(`${columns.join("+")}=${path}`);
       else maps.push(...columns.map((column) => `${column}=${path}`));
     }
-    const listRows = (areRecords: boolean): string =>
-      [...this.#rows].flatMap(([row, isRecord]) => (isRecord === areRecords ? row : [])).join();
-    const rows = this.#rows.size > 0 && {keep_rows: listRows(true), omit_rows: listRows(false)};
+    const listRows = (wanted: RowChoice): string =>
+      [...this.#rows].flatMap(([row, choice]) => (choice === wanted ? row : [])).join();
+    const rows = this.#rows.size > 0 && {
+      keep_rows: listRows("record"),
+      omit_rows: listRows("left_out"),
+      headings: listRows("heading"),
+    };
     return {own_time_zone: findOwnZone(), ...this.#options, ...rows, maps, joins};
   }
 
@@ -151,8 +156,8 @@ export class Source {
     this.#forgetColumns(({option}) => option === "sheet" || option === "encoding");
   }
 
-  chooseRow(row: number, isRecord: boolean): void {
-    this.#rows.set(row, isRecord);
+  chooseRows(rows: number[], choice: RowChoice): void {
+    for (const row of rows) this.#rows.set(row, choice);
   }
 
   /** Gives a column a field, or none.  With `joins`, the field keeps the columns that it has. */

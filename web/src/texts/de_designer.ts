@@ -22,7 +22,7 @@ const texts: DesignerTexts = {
     leaveTableOut: "Diese Tabelle weglassen",
     isLeftOut: "wird weggelassen",
     badPlace: "Diese Wahl ergibt keine Tabelle.",
-    takeBack: "Zurücknehmen",
+    takeBack: "Letzte Wahl zurücknehmen",
     isHeader: "Sie benennt die Spalten und wird öffentlich:",
     isRecord: "Sie ist ein Eintrag:",
     rules: {

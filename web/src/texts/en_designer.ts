@@ -24,7 +24,7 @@ const texts = {
     leaveTableOut: "Leave this table out",
     isLeftOut: "is left out",
     badPlace: "That choice gives no table.",
-    takeBack: "Take it back",
+    takeBack: "Take back the last choice",
     isHeader: "It names the columns, and becomes public:",
     isRecord: "It is a record:",
     rules: {

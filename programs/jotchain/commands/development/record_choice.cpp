@@ -51,6 +51,13 @@ void check_named_tables(const char* option, const std::vector<std::string>& valu
     }
 }
 
+bool is_empty(const design::SheetSurvey& survey, int row) {
+    if (!survey.picture) return false;
+    const auto& rows = survey.picture->rows;
+    const auto next = std::ranges::lower_bound(rows, row, {}, &tables::PicturedRow::number);
+    return next != rows.end() && next->number != row && next->folded == 0;
+}
+
 void check_chosen_rows(const design::SheetSurvey& survey, const design::SheetChoices& chosen) {
     auto range = survey.range;
     if (survey.picture)
@@ -71,6 +78,9 @@ void check_chosen_rows(const design::SheetSurvey& survey, const design::SheetCho
                     fmt::format("Row {} is not among the rows below the header of the table {}. "
                                 "Correct --{}, or pass --range.",
                                 row, sheets::write_range(range), option)};
+            if ((rows == &chosen.headings || rows == &chosen.new_tables) && is_empty(survey, row))
+                throw client::UsageError{
+                    fmt::format("Row {} is empty. Correct --{}.", row, option)};
         }
 }
 

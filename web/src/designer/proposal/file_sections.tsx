@@ -2,9 +2,11 @@
 // All sheets of a file: for each its tables, and below them its picture.
 import type {SheetPicture, SheetPictureTable} from "jotchain/api";
 import {Fragment, type JSX} from "preact";
+import {useState} from "preact/hooks";
 import {Picture} from "../../import/picture/picture";
 import {t} from "../../texts";
-import type {Choices, Sheet} from "../requests";
+import {Button, Note} from "../../ui/basics";
+import type {Choices, Sheet, SheetChoices} from "../requests";
 import {findSheetChoices, replaceSheetChoices} from "./choices";
 import {RowChooser} from "./row_choices";
 import {SheetSection} from "./sheet_section";
@@ -13,8 +15,12 @@ type Props = {
   sheets: Sheet[];
   choices: Choices;
   isBusy: boolean;
+  /** The node finds no table with the last choice. */
+  isRefused: boolean;
   onChange: (part: Partial<Choices>) => void;
 };
+
+type Step = {before: SheetChoices[]; after: SheetChoices[]};
 
 const hasRecords = (sheet: Sheet): boolean =>
   !sheet.left_out || sheet.why_left_out?.code === "joined";
@@ -61,6 +67,17 @@ export function FileSections(props: Props): JSX.Element {
       onEncoding={(encoding) => onChange({encoding})}
     />
   );
+  const [steps, setSteps] = useState<Step[]>([]);
+  // After another change, taking a step back would lose that one too.
+  const last = steps.at(-1)?.after === choices.sheets ? steps.at(-1) : undefined;
+  function chooseInPicture(part: Partial<Choices>): void {
+    setSteps([...(last ? steps : []), {before: choices.sheets, after: part.sheets!}]);
+    onChange(part);
+  }
+  function takeBack(): void {
+    setSteps(steps.slice(0, -1));
+    onChange({sheets: last!.before});
+  }
   function drawSheet([main, tables]: [Sheet, Sheet[]]): JSX.Element {
     const {name, picture} = main;
     const isPictured = picture && tables.some(hasRecords);
@@ -70,9 +87,19 @@ export function FileSections(props: Props): JSX.Element {
     return (
       <Fragment key={name}>
         {tables.filter(hasSection).map(drawSection)}
-        {isPictured && <SheetWithChoices {...props} name={name} picture={picture} />}
+        {isPictured && (
+          <SheetWithChoices {...props} name={name} picture={picture} onChange={chooseInPicture} />
+        )}
       </Fragment>
     );
   }
-  return <>{[...Map.groupBy(sheets, findOwner)].map(drawSheet)}</>;
+  return (
+    <div>
+      {[...Map.groupBy(sheets, findOwner)].map(drawSheet)}
+      <div class="last-choice" role="status">
+        {props.isRefused && <Note kind="bad" title={t.designer.badPlace} />}
+        {last && <Button onClick={takeBack}>{t.designer.takeBack}</Button>}
+      </div>
+    </div>
+  );
 }

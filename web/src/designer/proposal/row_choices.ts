@@ -7,6 +7,7 @@ import {
   type RowChoice,
   type Spot,
   hasColumn,
+  listHeadings,
   mayBeHeading,
   nameSheetColumn,
   toggleRows,
@@ -57,8 +58,8 @@ export class RowChooser {
     if (!table) this.#chooseOutside(choice, spot);
     else if (choice === "header") this.#setHeader(table, row);
     else if (row > this.#findHeaderRow(table) || table.origin !== table.name)
-      this.#mark(table, choice, this.#listAlike(choice, spot));
-    else if (choice === "left_out") this.#setHeader(table, this.#findNextRow(row));
+      this.#mark(table, choice, choice === "heading" ? listHeadings(this.picture, spot) : [row]);
+    else if (choice === "left_out") this.#leaveHeaderOut(table, row);
     else this.#makeRecord(spot, table);
     return this.sheets;
   }
@@ -121,10 +122,6 @@ export class RowChooser {
     return this.picture.rows.findLast(({marks}) => isHeader(marks))?.row ?? 0;
   }
 
-  #findNextRow(above: number): number {
-    return this.picture.rows.find(({row}) => row > above)?.row ?? above;
-  }
-
   /** Returns the cells of the frame around a spot, or else those of its row. */
   #findCells({row: {row, cells}, mark}: Spot): Cells {
     if (mark) return this.picture.tables[mark.table];
@@ -139,16 +136,6 @@ export class RowChooser {
     return side === "above"
       ? all.findLast((one) => one.last_row < cells.first_row)
       : all.find((one) => one.first_row > cells.last_row);
-  }
-
-  /** The other headings of a table become the same column. */
-  #listAlike(choice: RowChoice, {row, mark}: Spot): number[] {
-    const isAlike = ({table, role, doubt}: NonNullable<Spot["mark"]>): boolean =>
-      table === mark!.table && role === "left_out" && doubt?.code === "odd_heading";
-    const others = this.picture.rows.filter(
-      ({marks}) => choice === "heading" && marks.some(isAlike),
-    );
-    return [...new Set([row, ...others].map((one) => one.row))];
   }
 
   #change(name: string, change: (chosen: SheetChoices) => Partial<SheetChoices>): void {
@@ -170,6 +157,12 @@ export class RowChooser {
   #setHeader(table: Frame, row?: number): void {
     if (row) this.#mark(table, "header", [row]);
     this.#change(table.name, () => ({columns: [], header_row: row, no_header: !row}));
+  }
+
+  /** Names become public, so no other row takes its place until the user chooses one. */
+  #leaveHeaderOut(table: Frame, row: number): void {
+    this.#setHeader(table);
+    this.#mark(table, "left_out", [row]);
   }
 
   /** Gives a table further cells, and forgets the choices of the frames that had them. */
@@ -212,6 +205,7 @@ export class RowChooser {
     const cells = this.#findCells(spot);
     const below = this.#findNeighbour(cells, "below");
     const {row} = spot.row;
+    if (choice === "left_out") return;
     if (choice === "record") return this.#makeRecord(spot);
     if (choice === "new_table") return this.#begin(spot, {});
     if (!below) return this.#begin(spot, {header_row: row});

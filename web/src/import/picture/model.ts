@@ -1,5 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-import type {SheetPictureMark, SheetPictureRow, SheetPictureTable} from "jotchain/api";
+import type {
+  SheetPicture,
+  SheetPictureMark,
+  SheetPictureRow,
+  SheetPictureTable,
+} from "jotchain/api";
 
 /** In the order of their keys, 1 to 5. */
 export const ROW_CHOICES = ["record", "left_out", "header", "new_table", "heading"] as const;
@@ -38,6 +43,13 @@ export const hasColumn = (table: SheetPictureTable, column: number): boolean =>
 /** A heading has a text, and perhaps a number beside it. */
 export const mayBeHeading = ({cells}: SheetPictureRow, table: SheetPictureTable): boolean =>
   cells.filter((cell, column) => cell && hasColumn(table, column)).length <= 2;
+
+/** Returns the row of a spot, and the other headings of its table, which become the same column. */
+export function listHeadings({rows}: SheetPicture, {row, mark}: Spot): number[] {
+  const isAlike = ({table, doubt}: SheetPictureMark): boolean =>
+    table === mark!.table && doubt?.code === "odd_heading";
+  return rows.filter((one) => one === row || one.marks.some(isAlike)).map((one) => one.row);
+}
 
 /** Returns the list with or without these rows. */
 export const toggleRows = (list: number[] = [], rows: number[], isIn: boolean): number[] => [

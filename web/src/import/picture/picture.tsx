@@ -90,7 +90,9 @@ function RowHeading(props: RowProps): JSX.Element {
     const role = findRole(props, spot);
     const doubt = spot.mark?.doubt && describeRemark(spot.mark.doubt);
     const isDoubtful = !!doubt && role === "record";
-    const state = isDoubtful ? words.doubtful : words.roles[role];
+    const table = row.marks.length > 1 && props.picture.tables[spot.mark!.table];
+    const place = table ? `${nameSheetColumn(table.first_column)}: ` : "";
+    const state = place + (isDoubtful ? words.doubtful : words.roles[role]);
     return (
       <button
         key={index}
@@ -202,8 +204,10 @@ function handleKey(event: TargetedKeyboardEvent<HTMLElement>, shared: Shared): v
   const place = shared.focused.value;
   const spot = shared.picture.rows.flatMap((one) => findSpot(one, place) ?? [])[0];
   const choice = ROW_CHOICES[Number(event.key) - 1];
+  // The node may not have answered her last key yet.
+  const isRepeated = choice === spot.mark?.role && choice !== "header";
   if (next) next.focus();
-  else if (shared.listChoices(spot).includes(choice)) shared.onChoose(choice, spot);
+  else if (isRepeated || shared.listChoices(spot).includes(choice)) shared.onChoose(choice, spot);
   else return;
   event.preventDefault();
 }

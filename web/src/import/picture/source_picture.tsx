@@ -1,24 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 // The picture of a file of which an import leaves something out.
+import type {SheetPicture} from "jotchain/api";
 import type {JSX} from "preact";
 import {t} from "../../texts";
 import type {Source} from "../source";
-import type {RowChoice, Spot} from "./model";
+import {type RowChoice, type Spot, listHeadings, mayBeHeading} from "./model";
 import {Picture} from "./picture";
 
-/** The table exists already, so a row can begin no further one, and a heading has no column. */
-function listChoices({mark}: Spot): RowChoice[] {
-  if (mark?.role === "header") return [];
-  const choices: RowChoice[] = mark ? ["record", "left_out", "header"] : ["header"];
-  return choices.filter((one) => one !== mark?.role);
+/** The table exists already, so a row can begin no further one. */
+function listChoices({tables: [table]}: SheetPicture, {row, mark}: Spot): RowChoice[] {
+  if (!mark) return ["header"];
+  if (mark.role === "header") return [];
+  const choices: RowChoice[] = ["record", "left_out", "header"];
+  if (mayBeHeading(row, table)) choices.push("heading");
+  return choices.filter((one) => one !== mark.role || !!mark.doubt);
 }
 
 export function SourcePicture({source}: {source: Source}): JSX.Element | null {
   const {picture, sheet} = source.layout.value!;
   if (!picture) return null;
-  function choose(choice: RowChoice, {row: {row}}: Spot): void {
-    if (choice === "header") source.chooseHeaderRow(row);
-    else source.chooseRow(row, choice === "record");
+  function choose(choice: RowChoice, spot: Spot): void {
+    const rows = choice === "heading" ? listHeadings(picture!, spot) : [spot.row.row];
+    if (choice === "header") source.chooseHeaderRow(spot.row.row);
+    else source.chooseRows(rows, choice);
     void source.read();
   }
   return (
@@ -26,7 +30,7 @@ export function SourcePicture({source}: {source: Source}): JSX.Element | null {
       picture={picture}
       label={t.import.picture.title(sheet || source.name)}
       isBusy={source.isReading.value}
-      listChoices={listChoices}
+      listChoices={(spot) => listChoices(picture, spot)}
       onChoose={choose}
       onUnfold={(above) => source.unfold(above)}
     />
