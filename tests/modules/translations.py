@@ -47,12 +47,13 @@ assert "view.new is written twice" in find_faults(view * 2, {"view.new": "$1"})
 for wrong in "neu", "$2", "$1 $2", "$1 {}":
     assert find_faults(view, {"view.new": wrong}) == ["view.new has wrong placeholders"]
 
-sentences = dict(list_texts(CODE + ":", read_code(ROOT / "web/src/texts/de_sentences.ts")))
+sentences = dict(list_texts(CODE + ":", read_code(ROOT / "web/src/texts/de/sentences.ts")))
 assert len(sentences) > 100, sentences
 found = find_faults(list_wordings(), sentences)
 assert not found, found
 
 german = [file for file in ROOT.glob("web/src/**/de*.ts") if re.fullmatch(r"de(_\w+)?", file.stem)]
+german += ROOT.glob("web/src/texts/de/*.ts")
 assert len(german) > 10, german
 for file in german:
     code = re.sub(LITERAL + ":", "", read_code(file))  # without the keys

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import {test} from "node:test";
 import documents from "../src/documents/texts_de";
 import {asEnglish, joinTexts, translateText} from "../src/texts/coded_text";
-import german from "../src/texts/de_sentences";
+import german from "../src/texts/de/sentences";
 
 const makeText = (code, ...values) => ({code, text: "In English.", values});
 

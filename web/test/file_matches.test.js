@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from "node:assert/strict";
 import {test} from "node:test";
-import {NameIndex} from "../src/table/file_matches";
+import {NameIndex} from "../src/table/folder/file_matches";
 
 test("the name of a file mentions whole values", () => {
   const texts = ["P-7", "P-71", "Berg", "Anna Berg", "Jörg Müller", "12", "scan.pdf"];

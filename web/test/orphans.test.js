@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from "node:assert/strict";
 import {test} from "node:test";
-import {listOffered} from "../src/records/orphan_choice";
+import {listOffered} from "../src/records/erasure/orphan_choice";
 
 const CANDIDATES = [
   {id: "holders/1", needs: ["licences/1", "licences/2"]},

@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from "node:assert/strict";
 import {test} from "node:test";
-import {writeNumbers} from "../src/table/pasted_numbers";
-import {fillSelection, matchRow} from "../src/table/pasted_rows";
-import {findDecimalMark, readRange, writeHtmlRange, writeRange} from "../src/table/range_text";
+import {writeNumbers} from "../src/table/paste/pasted_numbers";
+import {fillSelection, matchRow} from "../src/table/paste/pasted_rows";
+import {
+  findDecimalMark,
+  readRange,
+  writeHtmlRange,
+  writeRange,
+} from "../src/table/paste/range_text";
 
 const MEMBERS = [
   {name: "id", schema: {type: "string"}},

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from "node:assert/strict";
 import {test} from "node:test";
-import {readRange, writeHtmlRange, writeRange} from "../src/table/range_text";
+import {readRange, writeHtmlRange, writeRange} from "../src/table/paste/range_text";
 
 // LibreOffice 7.4 has written these.  The HTML lacks its style sheet and the attributes of its cells.
 const CALC_HEAD =

@@ -10,7 +10,7 @@ import {notify} from "../state/events";
 import {useQuery} from "../state/query";
 import {client} from "../state/session";
 import {language, t} from "../texts";
-import "../texts/en_mail";
+import "../texts/en/mail";
 import {Button, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {CardForm, Input} from "./card";

@@ -4,8 +4,8 @@ import {describeError, isFromFutureBlock} from "../state/errors";
 import {isOutside} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_account";
-import "../texts/en_organisations";
+import "../texts/en/account";
+import "../texts/en/organisations";
 
 export class FieldError extends Error {
   constructor(readonly field: string, message: string) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import {walletId} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_account";
+import "../texts/en/account";
 import {watchIdleTime} from "./idle";
 
 const warning = Object.assign(document.createElement("p"), {popover: "manual", role: "alert"});

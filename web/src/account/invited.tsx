@@ -5,8 +5,8 @@ import {JoinCommand} from "../members/add_server";
 import {isOrganisationId} from "../members/common";
 import {welcome} from "../state/network";
 import {t} from "../texts";
-import "../texts/en_invitation";
-import "../texts/en_organisations";
+import "../texts/en/invitation";
+import "../texts/en/organisations";
 import {Card, Footer} from "./card";
 
 type Props = {network?: string; organisation?: string};

@@ -2,7 +2,7 @@
 import {WrongPassphraseError} from "jotchain";
 import type {VNode} from "preact";
 import {t} from "../texts";
-import "../texts/en_account";
+import "../texts/en/account";
 import {Button} from "../ui/basics";
 import {CardForm, Input} from "./card";
 import {Cover} from "./cover";

@@ -3,7 +3,7 @@
 import {type Wallet, createWallet, openWallet} from "jotchain";
 import {client, reopeners} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_account";
+import "../texts/en/account";
 import {isValidName} from "../texts/names";
 import {Note, downloadFile} from "../ui/basics";
 import {Input} from "./card";

@@ -4,7 +4,7 @@
 import {type Wallet, WrongPassphraseError} from "jotchain";
 import type {VNode} from "preact";
 import {t} from "../texts";
-import "../texts/en_account";
+import "../texts/en/account";
 import {type KeptWallet, keptWallets, openKeptWallet} from "./passkeys";
 import {type OpenedFile, openFile} from "./new_wallet";
 import {createPreference, rememberedFile} from "./preferences";

@@ -3,7 +3,7 @@
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {t} from "../texts";
-import "../texts/en_account";
+import "../texts/en/account";
 import {Button, Icon, Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {explainFailure} from "./failures";

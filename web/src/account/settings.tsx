@@ -5,7 +5,7 @@ import {notify, offlineSince} from "../state/events";
 import {isOutside, labelLanguage, me} from "../state/network";
 import {client} from "../state/session";
 import {LANGUAGES, chooseLanguage, language, t} from "../texts";
-import "../texts/en_account";
+import "../texts/en/account";
 import {Button, Facts, Heading, downloadFile} from "../ui/basics";
 import {Affiliation} from "../widgets/values";
 import {DailyMail} from "./daily_mail";

@@ -4,7 +4,7 @@ import {ProviderError, SignOnPendingError} from "jotchain/sign_on";
 import {describeError} from "../state/errors";
 import {welcome} from "../state/network";
 import {t} from "../texts";
-import "../texts/en_sign_on";
+import "../texts/en/sign_on";
 import {showInvisible} from "../texts/names";
 
 /** The provider has returned to a tab that has not begun this sign-in. */

@@ -15,7 +15,7 @@ import {hasUnsentChanges} from "../state/change_list";
 import {waitUntil} from "../state/wait_until";
 import {client, reopeners, walletId} from "../state/session";
 import {chooseLanguage, t} from "../texts";
-import "../texts/en_sign_on";
+import "../texts/en/sign_on";
 import {watchIdleTime} from "./idle";
 import {createPreference} from "./preferences";
 import {SIGN_ON_KEY, notice, returnAddress, signIn, signOut} from "./session";

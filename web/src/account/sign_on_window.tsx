@@ -11,7 +11,7 @@ import type {VNode} from "preact";
 import {useLayoutEffect} from "preact/hooks";
 import {client} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_sign_on";
+import "../texts/en/sign_on";
 import {Note} from "../ui/basics";
 import {nameProvider} from "./sign_on_failures";
 

@@ -12,7 +12,7 @@ import {useQuery} from "../state/query";
 import {linkTo} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_account";
+import "../texts/en/account";
 import {Button, Note} from "../ui/basics";
 import {listAdmins} from "../widgets/values";
 import {Card, Footer} from "./card";

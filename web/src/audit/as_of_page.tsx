@@ -20,7 +20,7 @@ import {listRecords, readRecord} from "../state/records";
 import {type PageProps, linkToList, linkToRecord} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_audit";
+import "../texts/en/audit";
 import {formatNumber, labelOf} from "../texts/format";
 import {isExistingDay} from "../texts/locale_spelling";
 import {Button, Empty, Heading, NotFound, Note} from "../ui/basics";

@@ -16,7 +16,7 @@ import {collections} from "../state/network";
 import {useQuery} from "../state/query";
 import {type PageProps, linkTo, linkToRecord} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_audit";
+import "../texts/en/audit";
 import {formatList, formatNumber, showDirections} from "../texts/format";
 import {Button, Empty, Heading, Note} from "../ui/basics";
 import {type Column, Table} from "../ui/table";

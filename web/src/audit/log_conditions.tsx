@@ -8,7 +8,7 @@ import {formatDate} from "../registers/types/date";
 import {isHiddenCollection, listDescriptions} from "../state/descriptions";
 import {collections, functions, members, organisations} from "../state/network";
 import {t} from "../texts";
-import "../texts/en_audit";
+import "../texts/en/audit";
 import {labelOf, showDirections} from "../texts/format";
 import {compareTexts} from "../texts/unicode";
 import {Field} from "../ui/field";

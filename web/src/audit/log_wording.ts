@@ -8,7 +8,7 @@ import {describeCollection} from "../state/descriptions";
 import {collections} from "../state/network";
 import {traitsOf} from "../state/template";
 import {language, t} from "../texts";
-import "../texts/en_audit";
+import "../texts/en/audit";
 import {givenLabels} from "../texts/format";
 import {markSigner} from "../widgets/held_keys";
 import {CONTRACTS, RIGHTS} from "./logged_changes";

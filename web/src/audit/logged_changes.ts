@@ -11,7 +11,7 @@ import {entriesOf, memberOf, textOf} from "../state/descriptions";
 import {nameOrganisation} from "../state/network";
 import {listChangeLog} from "../state/records";
 import {t} from "../texts";
-import "../texts/en_audit";
+import "../texts/en/audit";
 import {labelOf} from "../texts/format";
 
 export const RIGHTS = ["wallets", "roles"],

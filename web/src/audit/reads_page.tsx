@@ -8,7 +8,7 @@ import {maySeeReads, network} from "../state/network";
 import {useQuery} from "../state/query";
 import {type PageProps, linkToRecord} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_audit";
+import "../texts/en/audit";
 import {formatNumber, labelOf, showDirections} from "../texts/format";
 import {Button, Empty, Heading} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";

@@ -7,7 +7,7 @@ import {notify, offlineSince} from "../state/events";
 import {describeWriteObstacle} from "../state/obstacle";
 import {useLeaveWarning} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_transfer";
+import "../texts/en/transfer";
 import {Note} from "../ui/basics";
 import {Progress} from "../ui/progress";
 

@@ -16,7 +16,7 @@ import {isOutOfGas} from "../state/errors";
 import {network} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_transfer";
+import "../texts/en/transfer";
 import {type BulkRow, costOfRow, findRowOf, sealRows} from "./rows";
 import {
   APPLIED_IDS_MAX, BatchSender, type Signed, findApplied, findTransaction, sign,

@@ -14,7 +14,7 @@ import {type Change, type Description, save, sendInTurn, track} from "../state/c
 import {findFunction, network} from "../state/network";
 import {isInTerminal, walletId} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_transfer";
+import "../texts/en/transfer";
 import {checkFirst} from "./check";
 import type {Monitor} from "./progress";
 import type {BulkRow} from "./rows";

@@ -7,7 +7,7 @@ import {FileError} from "../import/preview";
 import {labelIn, scopeOfCollection} from "../registers/scope";
 import {memberOf, textOf} from "../state/descriptions";
 import {language, t} from "../texts";
-import "../texts/en_columns";
+import "../texts/en/columns";
 import {labelOf, writeToday} from "../texts/format";
 import {type Steps, listAssignments} from "./steps";
 

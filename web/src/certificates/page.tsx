@@ -16,7 +16,7 @@ import {readRecords} from "../state/records";
 import {type PageProps, linkToRecord} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_organisations";
+import "../texts/en/organisations";
 import {labelOf} from "../texts/format";
 import {Button, CopyButton, NotFound, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";

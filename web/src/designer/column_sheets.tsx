@@ -15,7 +15,7 @@ import {ChoicesSheet} from "./choices_sheet";
 import type {ColumnTask} from "./column_tasks";
 import {listColumns, nameColumn} from "./columns";
 import {TextField} from "./controls";
-import {ConversionSheet} from "./conversion_sheet";
+import {ConversionSheet} from "./conversion/conversion_sheet";
 import {FormulaSheet} from "./formula_sheet";
 import {NewColumnSheet} from "./new_column_sheet";
 import {type Edit, requestSource} from "./requests";

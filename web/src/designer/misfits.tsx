@@ -11,8 +11,8 @@ import {compareTexts} from "../texts/unicode";
 import {Note} from "../ui/basics";
 import type {Finding} from "./cell_findings";
 import {isFileColumn} from "./columns";
-import type {CheckedTexts, Conversion, Demands} from "./conversion";
-import type {Cell, Survey} from "./conversion_survey";
+import type {CheckedTexts, Conversion, Demands} from "./conversion/conversion";
+import type {Cell, Survey} from "./conversion/conversion_survey";
 import {RecordLinks} from "./record_link";
 import {type Answer, useAnswer} from "./requests";
 

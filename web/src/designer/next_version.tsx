@@ -9,7 +9,7 @@ import {findPresentName, listFormulas} from "../registers/columns";
 import {listTableNames} from "../state/descriptions";
 import {t} from "../texts";
 import {joinTexts} from "../texts/coded_text";
-import "../texts/en_organisations";
+import "../texts/en/organisations";
 import {NodeText} from "../texts/node_text";
 import {Note} from "../ui/basics";
 import {

@@ -10,11 +10,11 @@ import {type PageProps, linkTo} from "../state/router";
 import {t} from "../texts";
 import {Button, Heading, NotFound} from "../ui/basics";
 import {Approval, OwnGrants} from "./approval";
-import {DesignStep} from "./design_step";
-import {ImportStep} from "./import_step";
+import {DesignStep} from "./workbook/design_step";
+import {ImportStep} from "./workbook/import_step";
 import {PartsStep} from "./parts";
-import {type Plan, loadPlan, storePlan} from "./plan";
-import {useRegistration} from "./plan_state";
+import {type Plan, loadPlan, storePlan} from "./workbook/plan";
+import {useRegistration} from "./workbook/plan_state";
 import {Destination} from "./proposal/destination";
 import {findObstacle} from "./submit";
 

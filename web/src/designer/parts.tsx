@@ -12,7 +12,7 @@ import {language, t} from "../texts";
 import {joinTexts} from "../texts/coded_text";
 import {Button, Meter, Note} from "../ui/basics";
 import {Approval} from "./approval";
-import type {Part} from "./plan";
+import type {Part} from "./workbook/plan";
 import {register} from "./registration";
 import {compile} from "./requests";
 import {listObstacles} from "./submit";

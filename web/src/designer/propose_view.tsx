@@ -9,7 +9,7 @@ import type {Filter} from "../state/list_views";
 import {t} from "../texts";
 import {Sheet, openDialog, showDialog} from "../widgets/sheet";
 import {hasProtocol3} from "./columns";
-import {convertCondition} from "./convert_condition";
+import {convertCondition} from "./conversion/convert_condition";
 import {ViewNameFields} from "./edit_forms";
 import type {Condition, Edit} from "./requests";
 import {findObstacle, submitEdit, tryEdit} from "./submit";

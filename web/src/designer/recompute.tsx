@@ -10,7 +10,7 @@ import {describeError} from "../state/errors";
 import {useQuery} from "../state/query";
 import {VALUES_ONLY, listAllRecords, listRecords} from "../state/records";
 import {t} from "../texts";
-import "../texts/en_designer";
+import "../texts/en/designer";
 import {formatNumber, labelOf} from "../texts/format";
 import {Button, Loading, Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";

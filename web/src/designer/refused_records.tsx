@@ -14,7 +14,7 @@ import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
-import type {Cell, Survey} from "./conversion_survey";
+import type {Cell, Survey} from "./conversion/conversion_survey";
 import {findAction} from "./record_calls";
 import {RecordLinks} from "./record_link";
 

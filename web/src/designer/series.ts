@@ -3,7 +3,7 @@
 import type {DesignSeries} from "jotchain/api";
 import {memberOf, textOf} from "../state/descriptions";
 import {me} from "../state/network";
-import type {Cell} from "./conversion_survey";
+import type {Cell} from "./conversion/conversion_survey";
 import {checkCells} from "./requests";
 
 export type SeriesFindings = {

@@ -4,7 +4,7 @@ import type {JSX} from "preact";
 import {useId, useState} from "preact/hooks";
 import {describeCollection} from "../state/descriptions";
 import {t} from "../texts";
-import "../texts/en_designer";
+import "../texts/en/designer";
 import {labelOf} from "../texts/format";
 
 /** A page shows that many tables without a choice. */

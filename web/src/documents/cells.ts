@@ -13,7 +13,7 @@ import {contracts, indexTables, memberOf, textOf} from "../state/descriptions";
 import {requestContracts} from "../state/network";
 import {missingValues} from "../state/records";
 import {language, t} from "../texts";
-import "../texts/en_columns";
+import "../texts/en/columns";
 import {withoutDirections} from "../texts/format";
 import {formatDateIn, formatDecimalIn} from "../texts/locale_spelling";
 import {LOCALES} from "./locales";

@@ -7,7 +7,7 @@ import {isDeclared} from "../state/descriptions";
 import {hasRole, isManager, me} from "../state/network";
 import {linkTo, linkToList, linkToRecord} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_rights";
+import "../texts/en/rights";
 import {labelOf} from "../texts/format";
 import {Button, Empty, Heading, NotFound, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";

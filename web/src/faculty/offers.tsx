@@ -11,7 +11,7 @@ import {findFunction} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkToRecord} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_register";
+import "../texts/en/register";
 import {formatNumber, labelOf, showDirections} from "../texts/format";
 import {Button, Heading, Note} from "../ui/basics";
 import {type Column, Table} from "../ui/table";

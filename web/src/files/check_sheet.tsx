@@ -8,7 +8,7 @@ import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {useQuery} from "../state/query";
 import {t} from "../texts";
-import "../texts/en_files";
+import "../texts/en/files";
 import {showDirections} from "../texts/format";
 import {Loading, Note} from "../ui/basics";
 import {Field} from "../ui/field";

@@ -13,7 +13,7 @@ import type {VNode} from "preact";
 import {useEffect, useMemo, useState} from "preact/hooks";
 import {client} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_files";
+import "../texts/en/files";
 import {describeDownloadFailure} from "./words";
 
 const PICTURE = /^image\/(avif|bmp|gif|jpeg|png|svg\+xml|webp)$/;

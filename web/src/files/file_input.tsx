@@ -5,7 +5,7 @@ import {isFile} from "jotchain/file_values";
 import type {VNode} from "preact";
 import {useEffect} from "preact/hooks";
 import {t} from "../texts";
-import "../texts/en_files";
+import "../texts/en/files";
 import {Button, Icon} from "../ui/basics";
 import type {Control} from "../ui/field";
 import type {Attachment} from "./attachment";

@@ -5,7 +5,7 @@ import type {StoredFile} from "jotchain/types";
 import type {VNode} from "preact";
 import {useEffect, useState} from "preact/hooks";
 import {t} from "../texts";
-import "../texts/en_files";
+import "../texts/en/files";
 import {showDirections} from "../texts/format";
 import {Button, Icon, Note, downloadFile} from "../ui/basics";
 import {Dialog, closeDialog, showDialog} from "../widgets/sheet";

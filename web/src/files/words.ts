@@ -5,7 +5,7 @@ import {allowsType, findMediaType} from "jotchain/file_values";
 import type {FileLimits} from "jotchain/types";
 import {describeError} from "../state/errors";
 import {t} from "../texts";
-import "../texts/en_files";
+import "../texts/en/files";
 import {formatList, formatNumber, showDirections} from "../texts/format";
 
 const UNITS = ["B", "KB", "MB", "GB", "TB"];

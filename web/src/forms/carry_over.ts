@@ -10,7 +10,7 @@ import {waitUntil} from "../state/wait_until";
 import {notify} from "../state/events";
 import {findFunction} from "../state/network";
 import {t} from "../texts";
-import "../texts/en_register";
+import "../texts/en/register";
 import type {Draft} from "./draft";
 import {findReason} from "./reason";
 

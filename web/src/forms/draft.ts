@@ -21,7 +21,7 @@ import {
 } from "../registers/types/value_type";
 import {describeCollection, memberOf} from "../state/descriptions";
 import {t} from "../texts";
-import "../texts/en_register";
+import "../texts/en/register";
 import {cleanText} from "../texts/unicode";
 
 type Place = {

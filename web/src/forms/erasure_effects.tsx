@@ -3,7 +3,7 @@ import type {VNode} from "preact";
 import {type Member, listMembers} from "../registers/members";
 import {describeCollection} from "../state/descriptions";
 import {t} from "../texts";
-import "../texts/en_register";
+import "../texts/en/register";
 import {formatList, labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
 

@@ -15,7 +15,7 @@ import {showValue} from "../registers/titles";
 import {formatDate} from "../registers/types/date";
 import {describeCollection, findContract, memberOf} from "../state/descriptions";
 import {t} from "../texts";
-import "../texts/en_register";
+import "../texts/en/register";
 import {asSentence, writeToday} from "../texts/format";
 import {Button, Icon} from "../ui/basics";
 import {type Control, Field} from "../ui/field";

@@ -10,7 +10,7 @@ import {describeError} from "../state/errors";
 import {findFunction, functions, mayCall, me} from "../state/network";
 import {type PageProps, linkTo, linkToList} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_register";
+import "../texts/en/register";
 import {formatList, labelOf} from "../texts/format";
 import {compareTexts, fold} from "../texts/unicode";
 import {Button, Empty, Facts, Heading, Icon, NotFound, Note} from "../ui/basics";

@@ -9,7 +9,7 @@ import {readsSomeRows} from "../state/rights";
 import {linkToRecord} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_allowed";
+import "../texts/en/allowed";
 import {showDirections} from "../texts/format";
 
 export async function isLeftOut(

@@ -7,7 +7,7 @@ import {NO_SCOPE, type Scope, labelChoice, labelIn, scopeOfCollection} from "../
 import {listDescriptions} from "../state/descriptions";
 import {findOrganisation, me} from "../state/network";
 import {t} from "../texts";
-import "../texts/en_allowed";
+import "../texts/en/allowed";
 import {formatList} from "../texts/format";
 import {askManager} from "../widgets/hidden_note";
 import {listAdmins} from "../widgets/values";

@@ -12,7 +12,7 @@ import {members, status} from "../state/network";
 import {useQuery} from "../state/query";
 import {readRecord} from "../state/records";
 import {t} from "../texts";
-import "../texts/en_forms";
+import "../texts/en/forms";
 import {labelOf} from "../texts/format";
 import {cleanText, compareTexts} from "../texts/unicode";
 import type {Control} from "../ui/field";

@@ -10,7 +10,7 @@ import {hasRole, me, nameOrganisation, organisations, status} from "../state/net
 import {isAccepted, needsAcceptance, setAccepted} from "../state/readers";
 import {valueReaders} from "../state/records";
 import {t} from "../texts";
-import "../texts/en_organisations";
+import "../texts/en/organisations";
 import {formatList, labelOf, showDirections} from "../texts/format";
 import {Note} from "../ui/basics";
 import {lacksOwnKey} from "../widgets/held_keys";

@@ -10,7 +10,7 @@ import {scopeOf} from "../registers/scope";
 import {describeCollection} from "../state/descriptions";
 import {listReadRules} from "../state/rights";
 import {t} from "../texts";
-import "../texts/en_register";
+import "../texts/en/register";
 import {Draft} from "./draft";
 import {Part} from "./fields";
 

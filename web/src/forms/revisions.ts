@@ -18,7 +18,7 @@ import {
 } from "../state/descriptions";
 import {functions, mayCall, me} from "../state/network";
 import {t} from "../texts";
-import "../texts/en_organisations";
+import "../texts/en/organisations";
 import {formatList} from "../texts/format";
 import {listFurtherReaders, showOrganisation} from "./readers";
 import {REASON, findReason} from "./reason";

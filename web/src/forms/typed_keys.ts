@@ -5,7 +5,7 @@ import {unlessOffline} from "../state/changes";
 import {checkIdentifiers} from "../state/identifiers";
 import {type KeyMatch, findKeys, findLookAlike} from "../state/keys";
 import {t} from "../texts";
-import "../texts/en_forms";
+import "../texts/en/forms";
 import {cleanText} from "../texts/unicode";
 import type {Draft} from "./draft";
 

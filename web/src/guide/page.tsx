@@ -6,9 +6,9 @@ import {hasRole, looksAfterNode, me, status, welcome} from "../state/network";
 import {linkTo} from "../state/router";
 import {type GuideTask, template} from "../state/template";
 import {t} from "../texts";
-import "../texts/en_mail";
-import "../texts/en_pages";
-import "../texts/en_transfer";
+import "../texts/en/mail";
+import "../texts/en/pages";
+import "../texts/en/transfer";
 import {Facts, Heading, Icon} from "../ui/basics";
 import {Badge} from "../widgets/values";
 

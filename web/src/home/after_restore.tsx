@@ -18,7 +18,7 @@ import {findFunction, hasRole, mayCall, status} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkTo} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_incidents";
+import "../texts/en/incidents";
 import {labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 

@@ -9,7 +9,7 @@ import {findTitles, showKey, showValue} from "../registers/titles";
 import {mayReadAny} from "../state/network";
 import {VALUES_ONLY, listVersions, readRecord} from "../state/records";
 import {t} from "../texts";
-import "../texts/en_forms";
+import "../texts/en/forms";
 import {showDirections} from "../texts/format";
 
 const VERSIONS_MAX = 10;

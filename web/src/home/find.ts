@@ -9,7 +9,7 @@ import {hasOwnButton} from "../state/descriptions";
 import {functions, isInternal, mayCall, members} from "../state/network";
 import {linkTo, linkToRecord} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_register";
+import "../texts/en/register";
 import {fold, labelOf} from "../texts/format";
 import {presetSearch} from "../state/list_views";
 

@@ -26,7 +26,7 @@ import {VALUES_ONLY, listAllRecords} from "../state/records";
 import {linkTo, linkToRecord} from "../state/router";
 import {walletId} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_own_record";
+import "../texts/en/own_record";
 import {formatDay, labelOf, showDirections} from "../texts/format";
 import {Button} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";

@@ -9,7 +9,7 @@ import {looksAfterNode, me, members, status} from "../state/network";
 import {client} from "../state/session";
 import type {Task} from "../state/template";
 import {t} from "../texts";
-import "../texts/en_invitation";
+import "../texts/en/invitation";
 import {formatList} from "../texts/format";
 import {showInvisible} from "../texts/names";
 import {Note} from "../ui/basics";

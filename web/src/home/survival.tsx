@@ -25,7 +25,7 @@ import {type NextStep, hasRole, isManager, network, status} from "../state/netwo
 import {linkTo} from "../state/router";
 import {nodeAddress} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_invitation";
+import "../texts/en/invitation";
 import {formatList} from "../texts/format";
 import {showInvisible} from "../texts/names";
 import {Button, Copyable, Note} from "../ui/basics";

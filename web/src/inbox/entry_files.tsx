@@ -9,7 +9,7 @@ import {useTask} from "../records/failure";
 import {useQuery} from "../state/query";
 import {client} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_files";
+import "../texts/en/files";
 import {showDirections} from "../texts/format";
 import {Button, Icon, downloadFile} from "../ui/basics";
 import type {Entry, EntryFile} from "./entries";

@@ -9,8 +9,8 @@ import {countEntries, describeInboxObstacle, waitingForms} from "../state/inbox"
 import {useQuery} from "../state/query";
 import {type PageProps, linkTo} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_register";
-import "../texts/en_inbox";
+import "../texts/en/register";
+import "../texts/en/inbox";
 import {formatNumber, labelOf, labelOfView, showDirections} from "../texts/format";
 import {Button, Empty, Facts, Heading, Note} from "../ui/basics";
 import {type Column, Pager, SearchField, Table} from "../ui/table";

@@ -9,7 +9,7 @@ import {readRecord} from "../state/records";
 import {linkTo, linkToRecord} from "../state/router";
 import {walletId} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_inbox";
+import "../texts/en/inbox";
 import {labelOfView} from "../texts/format";
 import {type ClosedEntry, searchEntries, showDay} from "./entries";
 import {readEntryNumber} from "./entry_number";

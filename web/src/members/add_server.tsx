@@ -5,7 +5,7 @@ import {welcome} from "../state/network";
 import {linkTo} from "../state/router";
 import {nodeAddress} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_invitation";
+import "../texts/en/invitation";
 import {Copyable} from "../ui/basics";
 
 /** Without `organisation`, the server is that of a new one. */

@@ -7,8 +7,8 @@ import {
 import {linkToInvitation} from "../state/router";
 import {client, nodeAddress} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_members";
-import "../texts/en_organisations";
+import "../texts/en/members";
+import "../texts/en/organisations";
 import {mixesScripts, showInvisible, simplifyName} from "../texts/names";
 import {compareTexts} from "../texts/unicode";
 import {Copyable, Note} from "../ui/basics";

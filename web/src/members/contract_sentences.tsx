@@ -5,7 +5,7 @@ import type {CodedText} from "jotchain/types";
 import type {VNode} from "preact";
 import {findContract} from "../state/descriptions";
 import {t} from "../texts";
-import "../texts/en_rights";
+import "../texts/en/rights";
 import {formatList} from "../texts/format";
 import {NodeText} from "../texts/node_text";
 import {nameMember, sortedMembers} from "./common";

@@ -7,7 +7,7 @@ import {hasRole, isManager, me} from "../state/network";
 import {useQuery} from "../state/query";
 import {type PageProps, linkTo, linkToRecord} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_own_record";
+import "../texts/en/own_record";
 import {isValidName} from "../texts/names";
 import {Heading, NotFound, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";

@@ -5,7 +5,7 @@ import {useState} from "preact/hooks";
 import {downloadTable} from "../records/export";
 import {ExportButton} from "../records/record_table";
 import {
-  type Member, findOrganisation, hasRole, isManager, me, nameOrganisation, organisations,
+  type Participant, findOrganisation, hasRole, isManager, me, nameOrganisation, organisations,
 } from "../state/network";
 import type {PageProps} from "../state/router";
 import {t} from "../texts";
@@ -29,17 +29,17 @@ import {StaffSheet} from "./staff_sheets";
 const PAGE_ROWS = 25;
 
 /** Admins change only the network roles of staff. */
-const mayChange = ({organisation, revoked}: Member) =>
+const mayChange = ({organisation, revoked}: Participant) =>
   mayManage(organisation) || (mayAdminister() && !(organisation && revoked));
 
-function describeStanding({id, roles, revoked, organisation}: Member) {
+function describeStanding({id, roles, revoked, organisation}: Participant) {
   if (findOrganisation(organisation)?.suspended) return t.organisations.suspended;
   if (revoked) return t.members.revoked;
   if (!isManager(organisation, id)) return describeDuties(roles);
   return t.organisations.manager + (roles.every(isReading) ? "" : `, ${describeDuties(roles)}`);
 }
 
-function MemberRow({member, showsOrganisation}: {member: Member; showsOrganisation: boolean}) {
+function MemberRow({member, showsOrganisation}: {member: Participant; showsOrganisation: boolean}) {
   const {id, roles, revoked, organisation} = member;
   const name = nameMember(id);
   const label = revoked ? t.members.restore : t.members.change;
@@ -61,7 +61,7 @@ function MemberRow({member, showsOrganisation}: {member: Member; showsOrganisati
   </tr>;
 }
 
-const exportMembers = (members: Member[]) => downloadTable("members", [
+const exportMembers = (members: Participant[]) => downloadTable("members", [
   ["id", "name", "roles", "revoked", "organisation"],
   ...members.map(({id, name, roles, revoked, organisation = ""}) =>
     [id, name, roles.join(" "), String(!!revoked), organisation]),

@@ -5,7 +5,7 @@ import type {Action, JoinRequest} from "jotchain/types";
 import {attention, me, network, status} from "../state/network";
 import {linkTo} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_invitation";
+import "../texts/en/invitation";
 import {mayManage} from "./common";
 import {listStaffRoles} from "./organisations";
 import {limitRoles} from "./role_limit";

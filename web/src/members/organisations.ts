@@ -3,7 +3,7 @@
 import type {Action} from "jotchain/types";
 import {save} from "../state/changes";
 import {type Description, listDescriptions} from "../state/descriptions";
-import {type Member, findOrganisation, members, network} from "../state/network";
+import {type Participant, findOrganisation, members, network} from "../state/network";
 import {linkTo} from "../state/router";
 import {t} from "../texts";
 import {formatList} from "../texts/format";
@@ -49,12 +49,12 @@ export function compareRoles(form: HTMLFormElement, now: string[]): RoleChange {
 }
 
 /** These wallets must lose their network roles when the organisation leaves or is suspended. */
-export const listNetworkStaff = (id: string): Member[] =>
+export const listNetworkStaff = (id: string): Participant[] =>
   [...members.value.values()].filter(
     ({organisation, roles}) => organisation === id && roles.some(isImportant),
   );
 
-export const describeNetworkStaff = (staff: Member[]): string =>
+export const describeNetworkStaff = (staff: Participant[]): string =>
   t.organisations.holdsNetworkRoles(formatList(staff.map(({id}) => nameMember(id))));
 
 /** Returns the role `reads_COLLECTION` of each described collection that passes the test. */

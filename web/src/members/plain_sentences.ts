@@ -11,7 +11,7 @@ import {listDeclaredCertificates} from "../state/certificates";
 import {findTable, memberOf, textOf, textsOf} from "../state/descriptions";
 import {t} from "../texts";
 import {asTranslated, replaceValues, translateText} from "../texts/coded_text";
-import "../texts/en_columns";
+import "../texts/en/columns";
 import {formatList} from "../texts/format";
 
 type Value = CodedText | string;

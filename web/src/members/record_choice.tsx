@@ -14,7 +14,7 @@ import {singularOf} from "../state/labels";
 import {useQuery} from "../state/query";
 import {readRecord} from "../state/records";
 import {t} from "../texts";
-import "../texts/en_own_record";
+import "../texts/en/own_record";
 import {showInvisible} from "../texts/names";
 import {Note} from "../ui/basics";
 import {nameMember} from "./common";

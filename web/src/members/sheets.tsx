@@ -4,7 +4,7 @@ import {registerWallet, restoreWallet, revokeWallet, setKey, setRoles} from "jot
 import type {Action, JoinRequest} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {save} from "../state/changes";
-import {type Member, organisations, welcome} from "../state/network";
+import {type Participant, organisations, welcome} from "../state/network";
 import {linkTo, navigate, route} from "../state/router";
 import {t} from "../texts";
 import {showInvisible} from "../texts/names";
@@ -20,7 +20,7 @@ import {
 } from "./roles";
 import {SecondAdminNote} from "./second_admin";
 
-export type MemberProps = {member: Member};
+export type MemberProps = {member: Participant};
 /** `collection` is the table of the applicant's own record, if the page knows it. */
 export type RequestProps = {request: JoinRequest; collection?: string};
 
@@ -93,7 +93,7 @@ const LostKeySheet = ({member}: MemberProps) =>
   </Sheet>;
 
 /** What one admin may do alone does not wait for the approval of the rest. */
-export async function saveRoles({id, roles}: Member, wanted: string[]) {
+export async function saveRoles({id, roles}: Participant, wanted: string[]) {
   const title = t.members.titles.setRoles(nameMember(id));
   const hasOthers = neededApprovals.value > 1;
   const needsApproval = (role: string) => isPowerful(role) || listGuardedRoles().includes(role) ||

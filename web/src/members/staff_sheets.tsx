@@ -3,7 +3,7 @@
 import {setRoles} from "jotchain";
 import type {Action, Appointment} from "jotchain/types";
 import {ArchiveOffer} from "../records/statement";
-import {type Member, NETWORK_ROLES, findOrganisation, isManager} from "../state/network";
+import {type Participant, NETWORK_ROLES, findOrganisation, isManager} from "../state/network";
 import {t} from "../texts";
 import {Button, Facts, Note} from "../ui/basics";
 import {isServiceAccount} from "../widgets/held_keys";
@@ -70,7 +70,7 @@ export function AdmitStaffSheet({request, collection}: RequestProps) {
 }
 
 /** The actions of a manager cannot be part of a change, so the network roles are saved apart. */
-async function saveStaff({id, organisation, listedRoles}: Member, form: HTMLFormElement) {
+async function saveStaff({id, organisation, listedRoles}: Participant, form: HTMLFormElement) {
   const title = t.members.titles.setRoles(nameMember(id));
   const {give, take} = compareRoles(form, listedRoles);
   const select = (ofNetwork: boolean) => ({
@@ -100,7 +100,7 @@ const ManagerField = ({member: {id, organisation}}: MemberProps) => (
 );
 
 /** Says why the button cannot work yet. */
-const BlockedSheet = ({title, staff}: {title: string; staff: Member[]}) => (
+const BlockedSheet = ({title, staff}: {title: string; staff: Participant[]}) => (
   <Sheet title={title}>
     <Note kind="warn" title={describeNetworkStaff(staff)}>
       {t.organisations.adminsFirst}
@@ -108,7 +108,7 @@ const BlockedSheet = ({title, staff}: {title: string; staff: Member[]}) => (
   </Sheet>
 );
 
-const showRevoke = (member: Member) =>
+const showRevoke = (member: Participant) =>
   showDialog(
     member.roles.some(isImportant) ? (
       <BlockedSheet title={t.members.titles.revoke(nameMember(member.id))} staff={[member]} />
@@ -118,7 +118,7 @@ const showRevoke = (member: Member) =>
   );
 
 /** The node would no longer sign for a manager or an admin.  Such a right can still be taken. */
-const needsOwnKey = ({id, held, organisation, roles}: Member) =>
+const needsOwnKey = ({id, held, organisation, roles}: Participant) =>
   held && !isManager(organisation, id) && !roles.some(isImportant);
 
 export const StaffSheet = ({member}: MemberProps) => (

@@ -18,7 +18,7 @@ import {
 } from "../state/descriptions";
 import {collections, functions} from "../state/network";
 import {t} from "../texts";
-import "../texts/en_rights";
+import "../texts/en/rights";
 import {formatList, labelOf} from "../texts/format";
 
 export type TableRights = Record<

@@ -11,7 +11,7 @@ import {hasRole, isManager, status} from "../state/network";
 import {client} from "../state/session";
 import {rethrow, upload} from "../state/upload";
 import {t} from "../texts";
-import "../texts/en_backups";
+import "../texts/en/backups";
 import {formatTime} from "../texts/format";
 import {Button, Note, downloadFile} from "../ui/basics";
 import {useValuesWithoutCopy} from "./second_copy";

@@ -5,7 +5,7 @@ import {useEffect, useState} from "preact/hooks";
 import {describeError} from "../state/errors";
 import {findFunction, hasRole, isContractProposed} from "../state/network";
 import {t} from "../texts";
-import "../texts/en_incidents";
+import "../texts/en/incidents";
 import {Button, Note} from "../ui/basics";
 import {showDialog} from "../widgets/sheet";
 

@@ -22,7 +22,7 @@ import {type Change, type Description, save, unlessOffline} from "../state/chang
 import {describeCollection, hasPrivate, memberOf, textsOf} from "../state/descriptions";
 import {linkToList, linkToRecord, navigate} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_transfer";
+import "../texts/en/transfer";
 import {labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";
@@ -37,7 +37,7 @@ import {
   makeStep,
   nameRecord,
 } from "./offers";
-import {OrphanNote} from "./orphan_note";
+import {OrphanNote} from "./erasure/orphan_note";
 import {rememberSent} from "./steps";
 
 /** `shown` has the private values that the user can read. */

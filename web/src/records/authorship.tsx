@@ -3,7 +3,7 @@
 import type {Author, Version} from "jotchain/types";
 import type {VNode} from "preact";
 import {t} from "../texts";
-import "../texts/en_audit";
+import "../texts/en/audit";
 import {formatList, labelOf, showDirections} from "../texts/format";
 import {markSigner} from "../widgets/held_keys";
 import {Value} from "../widgets/untyped_value";

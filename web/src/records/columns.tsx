@@ -15,7 +15,7 @@ import {describeCollection, memberOf} from "../state/descriptions";
 import {network} from "../state/network";
 import {linkToRecord} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_register";
+import "../texts/en/register";
 import {labelOf} from "../texts/format";
 import {Button} from "../ui/basics";
 import type {Column} from "../ui/table";

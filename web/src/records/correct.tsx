@@ -23,7 +23,7 @@ import {readRecord} from "../state/records";
 import {linkToRecord} from "../state/router";
 import {walletId} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_register";
+import "../texts/en/register";
 import {formatList, formatTime} from "../texts/format";
 import {Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";

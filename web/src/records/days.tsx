@@ -7,7 +7,7 @@ import {DATE_TYPE} from "../registers/types/date";
 import {findEntryFault} from "../registers/types/entry_limits";
 import {linkTo, navigate} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_audit";
+import "../texts/en/audit";
 import {Button} from "../ui/basics";
 import {Field} from "../ui/field";
 import {Sheet, showDialog} from "../widgets/sheet";

@@ -10,7 +10,7 @@ import {useQuery} from "../state/query";
 import {listChangeLog, readRecords} from "../state/records";
 import {linkToRecord} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_transfer";
+import "../texts/en/transfer";
 import {fold, formatTime, showDirections} from "../texts/format";
 import {Button} from "../ui/basics";
 import {SearchField} from "../ui/table";

@@ -9,7 +9,7 @@ import type {Titles} from "../registers/titles";
 import {entriesOf, memberOf, textOf} from "../state/descriptions";
 import {members as wallets} from "../state/network";
 import {t} from "../texts";
-import "../texts/en_register";
+import "../texts/en/register";
 import {MemberValue} from "./member_value";
 
 export type Difference = {

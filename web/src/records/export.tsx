@@ -5,7 +5,7 @@ import {listConcealed} from "../registers/concealed";
 import {isDeclared} from "../state/descriptions";
 import {requestFile, upload} from "../state/upload";
 import {language, t} from "../texts";
-import "../texts/en_register";
+import "../texts/en/register";
 import {formatList, writeToday} from "../texts/format";
 import {Note} from "../ui/basics";
 import {downloadCsv, downloadFile, escapeFormulas, quoteCell} from "../ui/download";

@@ -14,7 +14,7 @@ import {organisations} from "../state/network";
 import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";
 import {t} from "../texts";
-import "../texts/en_register";
+import "../texts/en/register";
 import {showDirections} from "../texts/format";
 import {compareTexts, fold} from "../texts/unicode";
 import {SearchField} from "../ui/table";

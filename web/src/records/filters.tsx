@@ -12,7 +12,7 @@ import {itemsOf, textOf} from "../state/descriptions";
 import type {Filter} from "../state/list_views";
 import {useQuery} from "../state/query";
 import {t} from "../texts";
-import "../texts/en_register";
+import "../texts/en/register";
 import {formatList, labelOf, showDirections} from "../texts/format";
 import {Button} from "../ui/basics";
 

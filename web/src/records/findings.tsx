@@ -6,7 +6,7 @@ import {columnOf} from "../registers/columns";
 import {labelIn, scopeOfCollection} from "../registers/scope";
 import {describeCollection, hasHistory, memberOf} from "../state/descriptions";
 import {t} from "../texts";
-import "../texts/en_register";
+import "../texts/en/register";
 import {formatList} from "../texts/format";
 
 export type Signatures = Row<unknown>["sign_offs"];

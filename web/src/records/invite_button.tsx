@@ -7,7 +7,7 @@ import {memberOf, textOf} from "../state/descriptions";
 import {hasRole, isManager, me, members} from "../state/network";
 import {linkTo} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_own_record";
+import "../texts/en/own_record";
 import {Button} from "../ui/basics";
 
 type Props = {collection: string; id: string; stored: unknown};

@@ -3,7 +3,7 @@ import {iterateRecords} from "jotchain/paging";
 import type {ListOptions, Row} from "jotchain/types";
 import {listRecords, readRecords} from "../state/records";
 import {t} from "../texts";
-import "../texts/en_transfer";
+import "../texts/en/transfer";
 import {formatNumber} from "../texts/format";
 
 export const BULK_RECORDS_MAX = 10_000;

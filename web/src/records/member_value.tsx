@@ -13,7 +13,7 @@ import {type Titles, showValue} from "../registers/titles";
 import {entriesOf, memberOf, textOf} from "../state/descriptions";
 import {linkToRecord} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_columns";
+import "../texts/en/columns";
 import {showDirections} from "../texts/format";
 import {Value} from "../widgets/untyped_value";
 import {Affiliation} from "../widgets/values";

@@ -23,7 +23,7 @@ import {findFunction, mayCall, me} from "../state/network";
 import {type Query, useQuery} from "../state/query";
 import {client} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_register";
+import "../texts/en/register";
 import {labelOf} from "../texts/format";
 import {lacksOwnKey} from "../widgets/held_keys";
 import {

@@ -8,7 +8,7 @@ import type {Change} from "../state/changes";
 import {waitUntil} from "../state/wait_until";
 import {linkToRecord} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_forms";
+import "../texts/en/forms";
 import {DifferencesInWords, findDifferences, isContent, isSame, membersOf} from "./differences";
 import {readVersions} from "./history";
 

@@ -4,7 +4,7 @@ import type {ListOptions, Row} from "jotchain/types";
 import type {ComponentChildren as Children, VNode} from "preact";
 import {useLayoutEffect, useRef} from "preact/hooks";
 import {t} from "../texts";
-import "../texts/en_transfer";
+import "../texts/en/transfer";
 import {formatDay} from "../texts/format";
 import type {Column} from "../ui/table";
 import {readMatches} from "./matches";

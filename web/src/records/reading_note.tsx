@@ -4,7 +4,7 @@ import type {VNode} from "preact";
 import {describeCollection} from "../state/descriptions";
 import {rights} from "../state/rights";
 import {t} from "../texts";
-import "../texts/en_allowed";
+import "../texts/en/allowed";
 import {labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
 import {HiddenNote, askManager} from "../widgets/hidden_note";

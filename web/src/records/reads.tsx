@@ -10,7 +10,7 @@ import {useQuery} from "../state/query";
 import {linkToRecord} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_audit";
+import "../texts/en/audit";
 import {formatNumber, labelOf, showDirections} from "../texts/format";
 import {Note} from "../ui/basics";
 import {type Column, Table} from "../ui/table";

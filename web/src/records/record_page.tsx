@@ -24,8 +24,8 @@ import {readRecord} from "../state/records";
 import {listReadRules} from "../state/rights";
 import {linkTo, linkToList} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_audit";
-import "../texts/en_transfer";
+import "../texts/en/audit";
+import "../texts/en/transfer";
 import {labelOf, showDirections} from "../texts/format";
 import {Button, Heading, Note} from "../ui/basics";
 import {Menu} from "../ui/menu";
@@ -37,7 +37,7 @@ import type {RecordAdditions} from "./additions";
 import {CertifyButton} from "./certify_button";
 import {CorrectSheet} from "./correct";
 import {AsOfButton} from "./days";
-import {isErasedValue, readRemaining} from "./fates";
+import {isErasedValue, readRemaining} from "./erasure/fates";
 import type {Signatures} from "./findings";
 import {History} from "./history";
 import {InviteButton} from "./invite_button";
@@ -53,7 +53,7 @@ import {
   useOffers,
 } from "./offers";
 import {ReadingNote} from "./reading_note";
-import {Referring, hasTasks} from "./referring";
+import {Referring, hasTasks} from "./linked/referring";
 import {openRestore} from "./restore_sheet";
 import {LockNote, SignOffs} from "./sign_offs";
 

@@ -9,7 +9,7 @@ import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";
 import {walletId} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_register";
+import "../texts/en/register";
 import {Button, Empty} from "../ui/basics";
 import {readShortcut} from "../ui/keyboard";
 import {type Column, Pager, SearchField, Table} from "../ui/table";

@@ -23,7 +23,7 @@ import {certificateKinds} from "../state/certificates";
 import {describeCollection, memberOf} from "../state/descriptions";
 import {readRecords} from "../state/records";
 import {client} from "../state/session";
-import {readRemaining} from "./fates";
+import {readRemaining} from "./erasure/fates";
 
 /**
  * Why a record may not be the person's own:

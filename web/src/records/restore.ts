@@ -37,10 +37,10 @@ import {describeCollection, entriesOf, memberOf} from "../state/descriptions";
 import {me} from "../state/network";
 import {readRecord} from "../state/records";
 import {t} from "../texts";
-import "../texts/en_transfer";
+import "../texts/en/transfer";
 import {inWords} from "../texts/format";
 import {type Difference, isSame} from "./differences";
-import {findErased, isRevisionOf, withoutPrivate} from "./fates";
+import {findErased, isRevisionOf, withoutPrivate} from "./erasure/fates";
 import {readVersions} from "./history";
 import {listGivenSignOffs} from "./offers";
 

@@ -11,7 +11,7 @@ import {save} from "../state/changes";
 import {textsOf} from "../state/descriptions";
 import {linkToRecord} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_transfer";
+import "../texts/en/transfer";
 import {formatTime} from "../texts/format";
 import {Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";

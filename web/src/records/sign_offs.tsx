@@ -19,7 +19,7 @@ import {me} from "../state/network";
 import {linkToRecord} from "../state/router";
 import {client, isInTerminal, reopeners} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_register";
+import "../texts/en/register";
 import {formatList, labelOf, showDirections} from "../texts/format";
 import {formatDateIn} from "../texts/locale_spelling";
 import {Button, Facts, Icon, Note} from "../ui/basics";

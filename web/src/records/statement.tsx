@@ -8,7 +8,7 @@ import {describeCollection, hasPrivate} from "../state/descriptions";
 import {me, network, organisations} from "../state/network";
 import {walletId} from "../state/session";
 import {language, t} from "../texts";
-import "../texts/en_statement";
+import "../texts/en/statement";
 import {formatList, formatNumber} from "../texts/format";
 import {Button, Copyable, Facts, Note, downloadFile} from "../ui/basics";
 import {Field} from "../ui/field";

@@ -12,7 +12,7 @@ import {
   textsOf,
 } from "../state/descriptions";
 import {t} from "../texts";
-import "../texts/en_columns";
+import "../texts/en/columns";
 import {inWords} from "../texts/format";
 import {findChoice, findColumnIn} from "./columns";
 import {plainSchema} from "./plain_schema";

@@ -2,7 +2,7 @@
 // The types of columns, as the node's edits name them and as people do.
 import type {Schema} from "jotchain/types";
 import {t} from "../texts";
-import "../texts/en_designer";
+import "../texts/en/designer";
 import {labelOf} from "../texts/format";
 
 const KINDS_BY_FORMAT = new Map([

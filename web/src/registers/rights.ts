@@ -4,7 +4,7 @@ import type {RegisterRight, RegisterStep, WritingRight} from "jotchain/api";
 import {describeCollection, hasDividedUpdate, memberOf, textOf} from "../state/descriptions";
 import {rights} from "../state/rights";
 import {t} from "../texts";
-import "../texts/en_allowed";
+import "../texts/en/allowed";
 import {labelChoice, scopeOfCollection} from "./scope";
 
 /** Returns the state of a new record, for each column that has steps. */

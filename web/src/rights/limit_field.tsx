@@ -3,7 +3,7 @@
 import type {JSX} from "preact";
 import {type TypedColumn, canBePublicChoice, listColumns} from "../designer/columns";
 import {Tick} from "../designer/controls";
-import {ConversionSheet} from "../designer/conversion_sheet";
+import {ConversionSheet} from "../designer/conversion/conversion_sheet";
 import {type TableRights, describeRights, selectRights} from "../members/table_rights";
 import {findPathEnd} from "../registers/paths";
 import {describeCollection} from "../state/descriptions";

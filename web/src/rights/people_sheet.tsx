@@ -17,15 +17,15 @@ import {saveForOrganisation} from "../members/organisations";
 import {SwitchOffer} from "../members/protocol_switch";
 import {saveForWallet, saveRoles} from "../members/sheets";
 import {limitRoles} from "../members/role_limit";
-import {type Member, findOrganisation, organisations} from "../state/network";
+import {type Participant, findOrganisation, organisations} from "../state/network";
 import {t} from "../texts";
 import {Sheet} from "../widgets/sheet";
 import {PeopleWarnings} from "./warnings";
 
-export const listPeople = (): Member[] => sortedMembers.value.filter(({revoked}) => !revoked);
+export const listPeople = (): Participant[] => sortedMembers.value.filter(({revoked}) => !revoked);
 
 /** Says why the user cannot give or take the role, or returns "". */
-function findObstacle({organisation, listedRoles}: Member, role: string): string {
+function findObstacle({organisation, listedRoles}: Participant, role: string): string {
   const words = t.rights.people;
   if (organisation ? !mayManage(organisation) : !mayAdminister())
     return organisation ? words.byManager : words.byAdmin;
@@ -43,7 +43,7 @@ export function PeopleSheet({role}: {role: string}): JSX.Element {
   const isChanged = (id: string, roles: string[]): boolean =>
     ticks.get(id) === !roles.includes(role);
   const changed = listPeople().filter(({id, listedRoles}) => isChanged(id, listedRoles));
-  const listRolesAfter = ({id, roles}: Member): string[] =>
+  const listRolesAfter = ({id, roles}: Participant): string[] =>
     ticks.get(id) ? [...roles, role] : roles.filter((one) => one !== role);
   const writeChange = (id: string): {give: string[]; take: string[]} =>
     ticks.get(id) ? {give: [role], take: []} : {give: [], take: [role]};

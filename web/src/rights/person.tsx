@@ -10,7 +10,7 @@ import {withDerived} from "../registers/derived";
 import {listMembers} from "../registers/members";
 import {toRight, toStep} from "../registers/rights";
 import {hasPrivate, memberOf, textOf} from "../state/descriptions";
-import {type Member, mayRead} from "../state/network";
+import {type Participant, mayRead} from "../state/network";
 import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";
 import {walletId} from "../state/session";
@@ -25,7 +25,7 @@ import {PeopleWarnings} from "./warnings";
 
 const PAGE_ROWS = 10;
 
-type Props = {person: Member; table: string; answer: CollectionRights};
+type Props = {person: Participant; table: string; answer: CollectionRights};
 
 const toTableRights = ({table, answer}: Props): TableRights => ({
   read: answer.read.rules?.map(toRight) ?? [],
@@ -101,7 +101,13 @@ function TableSection(props: Props): JSX.Element {
   );
 }
 
-export function PersonRights({person, tables}: {person: Member; tables: string[]}): JSX.Element {
+export function PersonRights({
+  person,
+  tables,
+}: {
+  person: Participant;
+  tables: string[];
+}): JSX.Element {
   return (
     <div class="person-rights">
       <p class="under">

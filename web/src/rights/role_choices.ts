@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the dialog shows of one role in one table, and the edits for what the user has changed.
 import type {RegisterRight} from "jotchain/api";
-import {convertCondition} from "../designer/convert_condition";
+import {convertCondition} from "../designer/conversion/convert_condition";
 import type {Condition, Edit} from "../designer/requests";
 import type {TableRights} from "../members/table_rights";
 

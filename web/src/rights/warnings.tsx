@@ -12,7 +12,7 @@ import {listFormulas} from "../registers/columns";
 import {findPathEnd} from "../registers/paths";
 import {listFirstStates} from "../registers/rights";
 import {describeCollection} from "../state/descriptions";
-import {type Member, status} from "../state/network";
+import {type Participant, status} from "../state/network";
 import {t} from "../texts";
 import {formatList, labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
@@ -37,7 +37,11 @@ export function listSelfGrants(table: string, roles: string[], held: TableRights
 }
 
 /** Warns of people whose roles together open more than a reading right says. */
-export function PeopleWarnings({people}: {people: Pick<Member, "id" | "roles">[]}): JSX.Element {
+export function PeopleWarnings({
+  people,
+}: {
+  people: Pick<Participant, "id" | "roles">[];
+}): JSX.Element {
   const words = t.rights;
   const notes = listDeclaredTables().flatMap((table) => {
     const rights = readTableRights(table);

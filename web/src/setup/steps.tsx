@@ -10,9 +10,9 @@ import {signInForAllTabs} from "../account/own_session";
 import type {Person} from "./fields";
 import {client} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_account";
-import "../texts/en_invitation";
-import "../texts/en_pages";
+import "../texts/en/account";
+import "../texts/en/invitation";
+import "../texts/en/pages";
 import {Button, Note} from "../ui/basics";
 
 export type ByLanguage = Record<string, string | undefined>;

@@ -8,7 +8,7 @@ import {notify} from "../state/events";
 import {type Query, useQuery} from "../state/query";
 import {client} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_sharing";
+import "../texts/en/sharing";
 
 export type Account = ServiceAccount;
 export type AccountWithKey = With<Account, "key" | "key_id">;

@@ -9,7 +9,7 @@ import type {Edit} from "../designer/requests";
 import {Ticks} from "../rights/ticks";
 import {navigate} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_sharing";
+import "../texts/en/sharing";
 import {labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {Sheet, closeDialog, showDialog} from "../widgets/sheet";

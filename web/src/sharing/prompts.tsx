@@ -4,7 +4,7 @@ import type {JSX} from "preact";
 import {savedViews} from "../state/descriptions";
 import {isManager, looksAfterNode, members} from "../state/network";
 import {t} from "../texts";
-import "../texts/en_sharing";
+import "../texts/en/sharing";
 import {labelOfView} from "../texts/format";
 import {showInvisible} from "../texts/names";
 import {Button, Note} from "../ui/basics";

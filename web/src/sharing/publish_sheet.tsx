@@ -16,7 +16,7 @@ import {readsOtherRecords} from "../registers/derived";
 import {listWithPaths} from "../registers/paths";
 import {savedViews} from "../state/descriptions";
 import {t} from "../texts";
-import "../texts/en_sharing";
+import "../texts/en/sharing";
 import {labelOf, labelOfView} from "../texts/format";
 import {cleanText} from "../texts/unicode";
 import {Note} from "../ui/basics";

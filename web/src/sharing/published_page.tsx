@@ -11,7 +11,7 @@ import {me} from "../state/network";
 import {type PageProps, linkToList} from "../state/router";
 import {nodeAddress} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_sharing";
+import "../texts/en/sharing";
 import {formatList, labelOf, labelOfView} from "../texts/format";
 import {showInvisible} from "../texts/names";
 import {NodeText} from "../texts/node_text";

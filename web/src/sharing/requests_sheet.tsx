@@ -6,7 +6,7 @@ import {useRef, useState} from "preact/hooks";
 import {useQuery} from "../state/query";
 import {nodeAddress} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_sharing";
+import "../texts/en/sharing";
 import {labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
 import {Field} from "../ui/field";

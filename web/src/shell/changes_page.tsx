@@ -10,7 +10,7 @@ import {useQuery} from "../state/query";
 import {linkTo, linkToRecord} from "../state/router";
 import {client, walletId} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_pages";
+import "../texts/en/pages";
 import {formatTime, labelOf} from "../texts/format";
 import {Empty, Heading} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";

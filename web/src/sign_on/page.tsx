@@ -13,7 +13,7 @@ import {useQuery} from "../state/query";
 import {linkTo} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_sign_on";
+import "../texts/en/sign_on";
 import {formatNumber} from "../texts/format";
 import {showInvisible} from "../texts/names";
 import {NodeText} from "../texts/node_text";

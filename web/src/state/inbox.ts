@@ -4,7 +4,7 @@ import {computed, effect, signal, untracked} from "@preact/signals";
 import type {InboxForm} from "jotchain/api";
 import {hasStatus} from "jotchain/errors";
 import {t} from "../texts";
-import "../texts/en_inbox";
+import "../texts/en/inbox";
 import {formatNumber, labelOfView} from "../texts/format";
 import {contracts} from "./descriptions";
 import {describeError} from "./errors";

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The registers that an admin should give a new version: for known faults, or for a newer template.
 import {language, t} from "../texts";
-import "../texts/en_inbox";
+import "../texts/en/inbox";
 import {labelOf} from "../texts/format";
 import {contracts, isDeclared} from "./descriptions";
 import {hasRole, network} from "./network";

@@ -19,7 +19,7 @@ import {listReadRules, loadRights, rights} from "./rights";
 import {client, walletId} from "./session";
 import {NO_TEMPLATE, type TemplateLoader, template} from "./template";
 
-export type Member = {
+export type Participant = {
   id: string; name: string;
   /** For staff, only those that have an effect.  `listedRoles` has all that its record lists. */
   roles: string[]; listedRoles: string[];
@@ -47,7 +47,7 @@ export const isLoaded = signal(false);
 export const network = signal<Network>(undefined!);
 export const status = signal<Status>(undefined!);
 export const functions = signal<LedgerFunction[]>([]);
-export const members = signal(new Map<string, Member>());
+export const members = signal(new Map<string, Participant>());
 export const organisations = signal(new Map<string, Organisation>());
 export const attention = signal(NO_ATTENTION);
 
@@ -193,7 +193,7 @@ async function loadStatus() {
 }
 
 /** Applies the rules of docs/SPEC.md, "Organisations", to the record of a wallet. */
-function readMember(id: string, record: Member): Member {
+function readParticipant(id: string, record: Participant): Participant {
   const own = findOrganisation(record.organisation);
   const roles = record.roles.filter((role) =>
     !own || [...NETWORK_ROLES, ...own.roles].includes(role) || role.startsWith("reads_"));
@@ -205,18 +205,18 @@ let isLoadingMembers = false;
 
 export function applyWallet({key: id, value}: Api.RecordEvent) {
   if (isLoadingMembers || !value) notify([":members"]);
-  else members.value = new Map(members.value).set(id, readMember(id, value as Member));
+  else members.value = new Map(members.value).set(id, readParticipant(id, value as Participant));
   if (id === walletId.value) notify([":wallet"]);
 }
 
 async function loadMembers() {
   isLoadingMembers = true;
-  const [records, all]: [Record<string, Member>, Organisation[]] =
+  const [records, all]: [Record<string, Participant>, Organisation[]] =
     await Promise.all([client.request("/v1/state/wallets?keys=false"), client.organisations()])
       .finally(() => isLoadingMembers = false);
   batch(() => {
     organisations.value = new Map(all.map((one) => [one.id, one]));
-    members.value = new Map(Object.entries(records).map(([id, one]) => [id, readMember(id, one)]));
+    members.value = new Map(Object.entries(records).map(([id, one]) => [id, readParticipant(id, one)]));
   });
 }
 

@@ -14,9 +14,9 @@ import {hasDocuments, openDocuments} from "../state/documents";
 import {mayCall, me} from "../state/network";
 import {VALUES_ONLY} from "../state/records";
 import {t} from "../texts";
-import "../texts/en_register";
-import "../texts/en_grid";
-import "../texts/en_retiring";
+import "../texts/en/register";
+import "../texts/en/grid";
+import "../texts/en/retiring";
 import {formatNumber} from "../texts/format";
 import {Button} from "../ui/basics";
 import {Menu} from "../ui/menu";
@@ -59,7 +59,7 @@ function listTicked({rows, ticked: {value: ticked}}: Worksheet): unknown[] | und
 const isDangerous = ({verb}: Offer): boolean => verb === "delete" || verb === "erase";
 
 async function openErasure({collection, ticked}: Worksheet, keys: string[]): Promise<void> {
-  const {EraseTickedSheet} = await import("../records/erase_ticked");
+  const {EraseTickedSheet} = await import("../records/erasure/erase_ticked");
   showDialog(
     <EraseTickedSheet {...{collection, keys}} onErased={() => (ticked.value = new Set())} />,
   );

@@ -12,7 +12,7 @@ import {listConditions} from "../records/filters";
 import {isRequiredColumn} from "../registers/columns";
 import type {Member} from "../registers/members";
 import {t} from "../texts";
-import "../texts/en_columns";
+import "../texts/en/columns";
 import {Button, Icon} from "../ui/basics";
 import {Menu} from "../ui/menu";
 import type {ShownList} from "./shown_list";

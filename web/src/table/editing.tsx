@@ -13,7 +13,7 @@ import {memberOf} from "../state/descriptions";
 import {linkToList} from "../state/router";
 import {walletId} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_grid";
+import "../texts/en/grid";
 import {Button, Note} from "../ui/basics";
 import {Sheet, openDialog, showDialog} from "../widgets/sheet";
 import {type AddReason, confirmWrite, needsAnswer} from "./confirm";

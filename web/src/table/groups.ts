@@ -9,7 +9,7 @@ import {type Titles, readTitles, showValue} from "../registers/titles";
 import {readerOptions} from "../state/records";
 import {client} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_grid";
+import "../texts/en/grid";
 import {compareTexts} from "../texts/unicode";
 import {separateErased} from "./erased_totals";
 import {findMidnights, findOffsetOn, regroupLocally} from "./periods";

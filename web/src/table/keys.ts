@@ -4,7 +4,7 @@ import {reportFailure} from "../records/failure";
 import {stepsOf} from "../records/steps";
 import {linkToRecord, navigate} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_grid";
+import "../texts/en/grid";
 import {isComposing, readShortcut} from "../ui/keyboard";
 import {openColumnMenu} from "./column_menu";
 import {type Position, TICKS, clampPosition, findTarget} from "./cursor";

@@ -7,7 +7,7 @@ import type {Member} from "../registers/members";
 import type {TotalKind} from "../state/list_views";
 import type {Query} from "../state/query";
 import {t} from "../texts";
-import "../texts/en_grid";
+import "../texts/en/grid";
 import {formatNumber, showDirections} from "../texts/format";
 import {Icon} from "../ui/basics";
 import {ColumnHeader, type Sorting} from "../ui/table";

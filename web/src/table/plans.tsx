@@ -11,7 +11,7 @@ import {showKey} from "../registers/titles";
 import {findFunction} from "../state/network";
 import {linkToList} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_grid";
+import "../texts/en/grid";
 import {Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {confirmWrite, warnOfSignOffs} from "./confirm";

@@ -19,7 +19,7 @@ import {describeCollection, hasDividedUpdate, memberOf} from "../state/descripti
 import {findFunction, me} from "../state/network";
 import {readRecord} from "../state/records";
 import {t} from "../texts";
-import "../texts/en_grid";
+import "../texts/en/grid";
 import {lacksOwnKey} from "../widgets/held_keys";
 
 /** The cursor must rest in a row for this long before the node is asked about it. */

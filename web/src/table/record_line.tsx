@@ -11,7 +11,7 @@ import type {Member} from "../registers/members";
 import {makeTitle, readTitles} from "../registers/titles";
 import {useQuery} from "../state/query";
 import {t} from "../texts";
-import "../texts/en_grid";
+import "../texts/en/grid";
 import {Icon} from "../ui/basics";
 import {TICKS} from "./cursor";
 import type {Editing} from "./editing";

@@ -28,7 +28,7 @@ import {findFunction} from "../state/network";
 import {readRecord} from "../state/records";
 import {linkToRecord} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_grid";
+import "../texts/en/grid";
 import {labelOf} from "../texts/format";
 import {showDialog} from "../widgets/sheet";
 import {type AddReason, type Question, warnOfSignOffs} from "./confirm";

@@ -9,7 +9,7 @@ import {hasRole} from "../state/network";
 import {type OwnView, addressOfOwnView, listOwnViews} from "../state/own_views";
 import {linkTo, linkToList, navigate} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_grid";
+import "../texts/en/grid";
 import {cleanText} from "../texts/unicode";
 import {Note} from "../ui/basics";
 import {Field} from "../ui/field";

@@ -20,7 +20,7 @@ import {hasRole, mayCall} from "../state/network";
 import type {OwnView} from "../state/own_views";
 import {linkTo, navigate} from "../state/router";
 import {t} from "../texts";
-import "../texts/en_grid";
+import "../texts/en/grid";
 import {labelOf} from "../texts/format";
 import {Button} from "../ui/basics";
 import {readShortcut} from "../ui/keyboard";

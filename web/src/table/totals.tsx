@@ -7,7 +7,7 @@ import type {Member} from "../registers/members";
 import {showValue} from "../registers/titles";
 import {TOTAL_KINDS, type TotalKind, type View} from "../state/list_views";
 import {t} from "../texts";
-import "../texts/en_grid";
+import "../texts/en/grid";
 import {formatNumber} from "../texts/format";
 import {formatDecimalIn} from "../texts/locale_spelling";
 import {Button} from "../ui/basics";

@@ -8,7 +8,7 @@ import {unlessOffline} from "../state/changes";
 import {waitUntil} from "../state/wait_until";
 import {walletId} from "../state/session";
 import {t} from "../texts";
-import "../texts/en_grid";
+import "../texts/en/grid";
 import {Cursor, type Position} from "./cursor";
 import {type Edits, editsOf} from "./edits";
 import {type Line, Lines, haveSameKeys} from "./lines";

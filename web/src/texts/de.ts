@@ -1,30 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {Texts} from ".";
-import accountTexts from "./de_account";
-import allowedTexts from "./de_allowed";
-import auditTexts from "./de_audit";
-import backupTexts from "./de_backups";
-import columnTexts from "./de_columns";
-import inboxTexts from "./de_inbox";
-import incidentTexts from "./de_incidents";
-import designerTexts from "./de_designer";
-import fileTexts from "./de_files";
-import formTexts from "./de_forms";
-import gridTexts from "./de_grid";
-import invitationTexts from "./de_invitation";
-import mailTexts from "./de_mail";
-import memberTexts from "./de_members";
-import organisationTexts from "./de_organisations";
-import ownRecordTexts from "./de_own_record";
-import pageTexts from "./de_pages";
-import registerTexts from "./de_register";
-import retiringTexts from "./de_retiring";
-import nodeSentences from "./de_sentences";
-import rightTexts from "./de_rights";
-import sharingTexts from "./de_sharing";
-import signOnTexts from "./de_sign_on";
-import statementTexts from "./de_statement";
-import transferTexts from "./de_transfer";
+import accountTexts from "./de/account";
+import allowedTexts from "./de/allowed";
+import auditTexts from "./de/audit";
+import backupTexts from "./de/backups";
+import columnTexts from "./de/columns";
+import inboxTexts from "./de/inbox";
+import incidentTexts from "./de/incidents";
+import designerTexts from "./de/designer";
+import fileTexts from "./de/files";
+import formTexts from "./de/forms";
+import gridTexts from "./de/grid";
+import invitationTexts from "./de/invitation";
+import mailTexts from "./de/mail";
+import memberTexts from "./de/members";
+import organisationTexts from "./de/organisations";
+import ownRecordTexts from "./de/own_record";
+import pageTexts from "./de/pages";
+import registerTexts from "./de/register";
+import retiringTexts from "./de/retiring";
+import nodeSentences from "./de/sentences";
+import rightTexts from "./de/rights";
+import sharingTexts from "./de/sharing";
+import signOnTexts from "./de/sign_on";
+import statementTexts from "./de/statement";
+import transferTexts from "./de/transfer";
 
 const texts: Texts = {
   ...accountTexts,

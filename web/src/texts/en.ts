@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The texts of the application, in English.  The files en_*.ts have those that are loaded later.
+// The texts of the application, in English.  The files in en/ have those that are loaded later.
 
 const texts = {
   locale: "en-GB",

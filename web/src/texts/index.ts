@@ -1,32 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
-// To add a language, translate en.ts, the files en_*.ts and de_sentences.ts.  Then add
+// To add a language, translate en.ts, the files in en/ and de/sentences.ts.  Then add
 // a row to `LANGUAGES`.
 import {signal} from "@preact/signals";
 import english from "./en";
-import type {AccountTexts} from "./en_account";
-import type {AllowedTexts} from "./en_allowed";
-import type {AuditTexts} from "./en_audit";
-import type {BackupTexts} from "./en_backups";
-import type {ColumnTexts} from "./en_columns";
-import type {DesignerTexts} from "./en_designer";
-import type {FileTexts} from "./en_files";
-import type {FormTexts} from "./en_forms";
-import type {GridTexts} from "./en_grid";
-import type {InboxTexts} from "./en_inbox";
-import type {IncidentTexts} from "./en_incidents";
-import type {InvitationTexts} from "./en_invitation";
-import type {MailTexts} from "./en_mail";
-import type {MemberTexts} from "./en_members";
-import type {OrganisationTexts} from "./en_organisations";
-import type {OwnRecordTexts} from "./en_own_record";
-import type {PageTexts} from "./en_pages";
-import type {RegisterTexts} from "./en_register";
-import type {RetiringTexts} from "./en_retiring";
-import type {RightTexts} from "./en_rights";
-import type {SharingTexts} from "./en_sharing";
-import type {SignOnTexts} from "./en_sign_on";
-import type {StatementTexts} from "./en_statement";
-import type {TransferTexts} from "./en_transfer";
+import type {AccountTexts} from "./en/account";
+import type {AllowedTexts} from "./en/allowed";
+import type {AuditTexts} from "./en/audit";
+import type {BackupTexts} from "./en/backups";
+import type {ColumnTexts} from "./en/columns";
+import type {DesignerTexts} from "./en/designer";
+import type {FileTexts} from "./en/files";
+import type {FormTexts} from "./en/forms";
+import type {GridTexts} from "./en/grid";
+import type {InboxTexts} from "./en/inbox";
+import type {IncidentTexts} from "./en/incidents";
+import type {InvitationTexts} from "./en/invitation";
+import type {MailTexts} from "./en/mail";
+import type {MemberTexts} from "./en/members";
+import type {OrganisationTexts} from "./en/organisations";
+import type {OwnRecordTexts} from "./en/own_record";
+import type {PageTexts} from "./en/pages";
+import type {RegisterTexts} from "./en/register";
+import type {RetiringTexts} from "./en/retiring";
+import type {RightTexts} from "./en/rights";
+import type {SharingTexts} from "./en/sharing";
+import type {SignOnTexts} from "./en/sign_on";
+import type {StatementTexts} from "./en/statement";
+import type {TransferTexts} from "./en/transfer";
 import type {NodeSentences} from "./coded_text";
 
 type CommonTexts = typeof english & AccountTexts & FileTexts & FormTexts & InvitationTexts &

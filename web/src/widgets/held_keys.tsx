@@ -4,7 +4,7 @@ import type {VNode} from "preact";
 import {findRegisterAction} from "../state/descriptions";
 import {me} from "../state/network";
 import {t} from "../texts";
-import "../texts/en_forms";
+import "../texts/en/forms";
 import {Note} from "../ui/basics";
 
 type Signer = {held?: boolean; name?: string};

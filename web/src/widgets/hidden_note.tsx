@@ -12,7 +12,7 @@ import {
   status,
 } from "../state/network";
 import {t} from "../texts";
-import "../texts/en_allowed";
+import "../texts/en/allowed";
 import {formatList, labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {listAdmins} from "./values";

@@ -21,7 +21,7 @@ import {type TypedColumn, listColumns} from "../columns";
 import {Conditions, isCompleteCondition} from "../conditions";
 import {type Option, SelectField, TextField, Tick} from "../controls";
 import type {EditProps} from "../edit_forms";
-import {convertCondition} from "../convert_condition";
+import {convertCondition} from "../conversion/convert_condition";
 import type {Edit} from "../requests";
 import {Needs, listPrivateTables} from "./needs";
 

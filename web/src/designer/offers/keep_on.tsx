@@ -4,7 +4,7 @@
 import type {JSX} from "preact";
 import {useEffect} from "preact/hooks";
 import {t} from "../../texts";
-import "../../texts/en_sharing";
+import "../../texts/en/sharing";
 import {labelOfView} from "../../texts/format";
 import {showInvisible} from "../../texts/names";
 import {Loading} from "../../ui/basics";

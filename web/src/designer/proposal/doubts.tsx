@@ -6,7 +6,7 @@ import {t} from "../../texts";
 import {formatNumber} from "../../texts/format";
 import {Note} from "../../ui/basics";
 import type {Column, Sheet} from "../requests";
-import {Formula} from "../sheet_form";
+import {Formula} from "../workbook/sheet_form";
 import type {SheetProps} from "./choices";
 import {Questions} from "./questions";
 import {describeMisfits, describeNote, listTakenColumns, nameColumn} from "./wording";

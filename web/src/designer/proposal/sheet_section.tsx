@@ -5,7 +5,7 @@ import {useRef, useState} from "preact/hooks";
 import {t} from "../../texts";
 import {formatNumber} from "../../texts/format";
 import {Button} from "../../ui/basics";
-import {SheetForm} from "../sheet_form";
+import {SheetForm} from "../workbook/sheet_form";
 import {AdjustButton} from "./adjust_button";
 import type {SheetProps} from "./choices";
 import {Doubts} from "./doubts";

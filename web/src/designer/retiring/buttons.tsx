@@ -5,7 +5,7 @@ import {reportFailure} from "../../records/failure";
 import {describeCollection} from "../../state/descriptions";
 import {me} from "../../state/network";
 import {t} from "../../texts";
-import "../../texts/en_retiring";
+import "../../texts/en/retiring";
 import {Button, Note} from "../../ui/basics";
 import {showDialog} from "../../widgets/sheet";
 import {isClosed, listRegisterTables} from "./tables";

@@ -2,7 +2,7 @@
 // What a retirement erases, and what it cannot take out of the ledger.
 import type {JSX} from "preact";
 import {useEffect} from "preact/hooks";
-import {RecordCounts} from "../../records/erasure_summary";
+import {RecordCounts} from "../../records/erasure/erasure_summary";
 import {deletionDay} from "../../records/history";
 import {describeCollection, findContract, savedViews} from "../../state/descriptions";
 import {notify} from "../../state/events";

@@ -5,7 +5,7 @@ import {useEffect, useState} from "preact/hooks";
 import {BulkProgress, Monitor} from "../../bulk/progress";
 import {Reason, ReasonField} from "../../forms/reason";
 import {mayAdminister, neededApprovals} from "../../members/common";
-import {type KeptRecord, KeptRecords} from "../../records/erasure_summary";
+import {type KeptRecord, KeptRecords} from "../../records/erasure/erasure_summary";
 import {attention, mayCall} from "../../state/network";
 import {useQuery} from "../../state/query";
 import {t} from "../../texts";

@@ -7,7 +7,7 @@ import {awaitRefusals, saveEach} from "../../bulk/save_each";
 import {poll} from "../../bulk/sender";
 import {neededApprovals} from "../../members/common";
 import {keyArguments, listAllErasable, nameGenerated} from "../../records/actions";
-import type {KeptRecord} from "../../records/erasure_summary";
+import type {KeptRecord} from "../../records/erasure/erasure_summary";
 import {toCurrentForm} from "../../registers/members";
 import {save} from "../../state/changes";
 import {describeCollection, findContract} from "../../state/descriptions";

@@ -15,11 +15,17 @@ import {saveForOrganisation} from "../../members/organisations";
 import {isImportant, isReading, listUsedRoles} from "../../members/roles";
 import {saveForWallet} from "../../members/sheets";
 import {listDeclaredTables, readTableRights} from "../../members/table_rights";
-import {type Member, attention, collections, functions, organisations} from "../../state/network";
+import {
+  type Participant,
+  attention,
+  collections,
+  functions,
+  organisations,
+} from "../../state/network";
 import {useQuery} from "../../state/query";
 import {client} from "../../state/session";
 import {t} from "../../texts";
-import "../../texts/en_retiring";
+import "../../texts/en/retiring";
 import {formatList} from "../../texts/format";
 import {Button, Note} from "../../ui/basics";
 import {Sheet, showDialog} from "../../widgets/sheet";
@@ -41,7 +47,7 @@ export function listRolesOf(tables: string[]): string[] {
   return [...new Set([...tables.map((table) => `reads_${table}`), ...named])].toSorted();
 }
 
-function describeWallet({id, organisation, listedRoles}: Member): Holder {
+function describeWallet({id, organisation, listedRoles}: Participant): Holder {
   const take = (roles: string[]): Promise<unknown> =>
     saveForWallet(
       id,

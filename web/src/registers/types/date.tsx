@@ -3,7 +3,7 @@
 import type {VNode} from "preact";
 import {useRef} from "preact/hooks";
 import {t} from "../../texts";
-import "../../texts/en_register";
+import "../../texts/en/register";
 import {formatDateIn, isExistingDay, looksLikeDate} from "../../texts/locale_spelling";
 import {Button} from "../../ui/basics";
 import {FIRST_TYPED_DAY} from "./entry_limits";

@@ -4,7 +4,7 @@ import {findRangeMismatch, readDecimalRange} from "jotchain/formats";
 import type {Schema} from "jotchain/types";
 import type {VNode} from "preact";
 import {t} from "../../texts";
-import "../../texts/en_register";
+import "../../texts/en/register";
 import {findSign, formatDecimalIn} from "../../texts/locale_spelling";
 import {type InputProps, type ValueType, makeAttributes} from "./value_type";
 

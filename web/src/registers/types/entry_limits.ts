@@ -2,7 +2,7 @@
 // The limits of a typed value that no schema states.  tests/value_cases.json keeps them equal to
 // those of src/language/registers/read_value.hpp.
 import {t} from "../../texts";
-import "../../texts/en_forms";
+import "../../texts/en/forms";
 import type {ValueType} from "./value_type";
 
 /** The ledger takes earlier days, but a person who types one has left out digits of the year. */

@@ -4,8 +4,8 @@
 import {findFormatMismatch} from "jotchain/formats";
 import type {VNode} from "preact";
 import {t} from "../../texts";
-import "../../texts/en_pages";
-import "../../texts/en_register";
+import "../../texts/en/pages";
+import "../../texts/en/register";
 import {formatInstantIn, keepByKey} from "../../texts/locale_spelling";
 import {findInstant, findOffset} from "../time_zone";
 import {formatDate, parseDate} from "./date";

@@ -5,7 +5,7 @@ import type {VNode} from "preact";
 import {listDescriptions} from "../../state/descriptions";
 import {findFunction, members, organisations, status} from "../../state/network";
 import {t} from "../../texts";
-import "../../texts/en_register";
+import "../../texts/en/register";
 import {cleanText, compareTexts} from "../../texts/unicode";
 import {isNodeWallet, listNeededRoles} from "../people";
 import type {InputProps, ValueType} from "./value_type";

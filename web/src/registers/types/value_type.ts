@@ -4,7 +4,7 @@
 import type {Schema} from "jotchain/types";
 import type {ComponentType} from "preact";
 import {t} from "../../texts";
-import "../../texts/en_forms";
+import "../../texts/en/forms";
 import {formatNumber} from "../../texts/format";
 import type {Control} from "../../ui/field";
 

@@ -5,7 +5,7 @@ import type {Member} from "../../registers/members";
 import type {View} from "../../state/list_views";
 import {useQuery} from "../../state/query";
 import {t} from "../../texts";
-import "../../texts/en_grid";
+import "../../texts/en/grid";
 import {formatNumber, showDirections} from "../../texts/format";
 import {Button} from "../../ui/basics";
 import {Loaded} from "../../widgets/loaded";

@@ -10,7 +10,7 @@ import {findKeys, findLookAlike} from "../../state/keys";
 import {listAllRecords} from "../../state/records";
 import {linkTo, navigate} from "../../state/router";
 import {t} from "../../texts";
-import "../../texts/en_forms";
+import "../../texts/en/forms";
 import "../texts/en_pages";
 import {cleanText} from "../../texts/unicode";
 import {Note} from "../../ui/basics";

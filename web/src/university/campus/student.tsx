@@ -11,7 +11,7 @@ import {Records} from "../../table/records_page";
 import {mayCall, mayRead} from "../../state/network";
 import {type PageProps, linkTo, linkToRecord, navigate} from "../../state/router";
 import {t} from "../../texts";
-import "../../texts/en_forms";
+import "../../texts/en/forms";
 import "../texts/en_pages";
 import {Empty} from "../../ui/basics";
 import type {Column} from "../../ui/table";

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+// Converts the records of a column whose type changes.  The importer reads, checks and saves the
+// values, and each row names its revision, so it replaces no change of a colleague.
+//
+// The user's corrections can be private, so only this object has them until they are saved.
+import {signal} from "@preact/signals";
+import type {LedgerFunction, Schema} from "jotchain/types";
+import {poll} from "../../bulk/sender";
+import {revisionOf} from "../../forms/revisions";
+import {Job} from "../../import/job";
+import {isChange} from "../../import/row";
+import {Source} from "../../import/source";
+import {findColumn} from "../../registers/columns";
+import {plainSchema} from "../../registers/plain_schema";
+import {propertiesOf, propertyOf} from "../../registers/properties";
+import {waitUntil} from "../../state/wait_until";
+import {describeCollection, memberOf} from "../../state/descriptions";
+import {t} from "../../texts";
+import {writeCell} from "../../ui/download";
+import {type Findings, findMisfits} from "../cell_findings";
+import {type TypedColumn, isFileColumn, isNumeric} from "../columns";
+import {type Cell, type Survey, surveyRecords} from "./conversion_survey";
+import {convertFiles} from "./file_conversion";
+import {findAction} from "../record_calls";
+import type {Spellings} from "../requests";
+import {type SeriesFindings, findSeries} from "../series";
+
+const IMPORTED_ROWS_MAX = 100_000;
+const FIRST_ROW = 2;
+
+export type CheckedTexts = Findings & Partial<SeriesFindings> & {texts: Set<string>};
+/** What the new member demands. */
+export type Demands = {schema: Schema; isRequired: boolean; isUnique: boolean};
+
+export class Conversion {
+  /** The user's texts, by the keys of their records. */
+  readonly corrections = signal(new Map<string, string>());
+  /** Why the contract has refused a record.  It is empty once the user has corrected it. */
+  readonly refusals = signal(new Map<string, string>());
+  readonly spellings = signal<Spellings>({});
+  readonly job = signal<Job | undefined>(undefined);
+  /** The texts whose warnings the user has seen before beginning.  The rest then needs no click. */
+  accepted?: Set<string>;
+
+  #controller = new AbortController();
+
+  /** `column` is the old member. */
+  constructor(
+    readonly collection: string,
+    readonly column: TypedColumn,
+  ) {
+    if (isNumeric(column)) this.spellings.value = {decimal_mark: "point"};
+  }
+
+  textOf({key, text}: Cell): string {
+    return this.corrections.value.get(key) ?? text;
+  }
+
+  correct(cells: Cell[], text: string): void {
+    this.corrections.value = new Map([
+      ...this.corrections.value,
+      ...cells.map(({key}) => [key, text] as const),
+    ]);
+    const refusals = this.refusals.value;
+    if (refusals.get(cells[0].key)) this.refusals.value = new Map(refusals).set(cells[0].key, "");
+  }
+
+  survey(stop = this.#controller.signal): Promise<Survey> {
+    return surveyRecords(this.collection, this.column.name, stop);
+  }
+
+  findSeries(cells: Cell[], stop: AbortSignal): Promise<SeriesFindings> {
+    const corrected = cells
+      .slice(0, IMPORTED_ROWS_MAX)
+      .map((cell) => Object.assign({}, cell, {text: this.textOf(cell)}));
+    return findSeries(this.column.name, corrected, stop);
+  }
+
+  async check(
+    cells: Cell[],
+    {schema: next, isRequired, isUnique}: Demands,
+    stop: AbortSignal,
+  ): Promise<CheckedTexts> {
+    const {name, label} = this.column;
+    const schema = plainSchema(next);
+    const old = plainSchema(propertyOf(describeCollection(this.collection).schema, name));
+    const texts = [...new Set(cells.map((cell) => this.textOf(cell)))];
+    const filled = texts.filter((text) => text.trim());
+    const keepsType = isFileColumn(this.column) || JSON.stringify(old) === JSON.stringify(schema);
+    const findings: Findings =
+      keepsType || filled.length === 0
+        ? {questions: [], remarks: new Map(), offers: []}
+        : await findMisfits({
+            member: name,
+            label,
+            schema,
+            spellings: this.spellings.value,
+            texts: filled.slice(0, IMPORTED_ROWS_MAX),
+            signal: stop,
+          });
+    for (const text of texts.filter((one) => isRequired && !one.trim()))
+      findings.remarks.set(text, {text: t.designer.conversion.needsValue, isFault: true});
+    return {
+      ...findings,
+      ...(isUnique && (await this.findSeries(cells, stop))),
+      texts: new Set(texts),
+    };
+  }
+
+  /** Converts what the user can.  Returns what is left. */
+  async run({cells}: Survey, {keys}: Findings): Promise<Survey> {
+    this.refusals.value = new Map();
+    if (!isFileColumn(this.column))
+      return this.#awaitList(await this.#import(cells.slice(0, IMPORTED_ROWS_MAX), keys));
+    const refusals = await convertFiles(this.column, cells, this.#controller.signal);
+    this.refusals.value = refusals;
+    return this.#awaitList(cells.map(({key}) => key).filter((key) => !refusals.has(key)));
+  }
+
+  /** Transactions that were sent still take effect. */
+  stop(): void {
+    this.#controller.abort();
+    this.job.value?.stop();
+  }
+
+  /** The lists of a node follow its blocks a moment later. */
+  #awaitList(saved: string[]): Promise<Survey> {
+    const keys = new Set(saved);
+    return poll(this.#controller.signal, async () => {
+      const survey = await this.survey();
+      return survey.cells.some(({key}) => keys.has(key)) ? undefined : survey;
+    });
+  }
+
+  /** A blank cell clears the old member.  The history keeps its value. */
+  #makeSource(update: LedgerFunction, cells: Cell[], keys?: Map<string, string>): Source {
+    const {key} = describeCollection(this.collection);
+    const {name} = this.column;
+    const successor = findColumn(this.collection, name)?.successor;
+    const fields = new Map<string, (cell: Cell) => unknown>([
+      ["revision", ({value}) => revisionOf(value)],
+      [`record.${successor}`, (cell) => keys?.get(this.textOf(cell)) ?? this.textOf(cell)],
+    ]);
+    for (const part of key) fields.set(`record.${part}`, ({value}) => memberOf(value, part));
+    if (propertiesOf(propertyOf(update.params, "record")).has(name))
+      fields.set(`record.${name}`, () => "");
+    const paths = [...fields.keys()];
+    const rows = [
+      paths.map((_, index) => `column ${index + 1}`),
+      ...cells.map((cell) => [...fields.values()].map((read) => String(read(cell)))),
+    ];
+    const file = new Blob(["\ufeff", ...rows.map((row) => `${row.map(writeCell).join()}\n`)]);
+    return new Source(update, t.designer.conversion.reason, file, {
+      ...this.spellings.value,
+      header_row: 1,
+      maps: paths.map((path, index) => `#${index + 1}=${path}`),
+    }).withKeysIn(paths);
+  }
+
+  /** Returns the keys of the records that are saved. */
+  async #import(cells: Cell[], keys?: Map<string, string>): Promise<string[]> {
+    if (cells.length === 0) return [];
+    const source = this.#makeSource(findAction(this.collection, "update")!, cells, keys);
+    const job = new Job(source, {title: `${t.designer.conversion.title}: ${this.column.label}`});
+    const reach = async (...phases: string[]): Promise<void> => {
+      await waitUntil(() => phases.includes(job.phase.value) || job.error.value);
+      if (job.error.value) throw job.error.value;
+    };
+    this.job.value = job;
+    try {
+      job.check();
+      await reach("checked");
+      if (!job.canSend) throw new Error(t.import.answerFirst);
+      if (job.rows.value.some(isChange)) {
+        if (job.reason.draft) job.reason.draft.text.value = t.designer.conversion.reason;
+        job.send();
+        await reach("saved", "final");
+      }
+    } finally {
+      this.job.value = undefined;
+    }
+    const keyOf = ({number}: {number: number}): string => cells[number - FIRST_ROW].key;
+    this.refusals.value = new Map(
+      job.rows.value
+        .filter(({status}) => status === "faulty")
+        .map((row) => [keyOf(row), row.remark?.text ?? ""]),
+    );
+    return job.rows.value.filter(isChange).map(keyOf);
+  }
+}

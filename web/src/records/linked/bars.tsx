@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// If a record adds up a column of whole numbers in its linked rows, each row shows its share.
+import type {Row} from "jotchain/types";
+import type {VNode} from "preact";
+import {findSumOf} from "../../registers/derived";
+import {type Member, isMain} from "../../registers/members";
+import {memberOf} from "../../state/descriptions";
+import type {TableColumn} from "../columns";
+
+/** Returns the derived column that has the total, if the column gets bars. */
+export const findBarTotal = ({member}: TableColumn, reference: Member): string | undefined =>
+  member?.schema.type === "integer" && !member.isDerived ? findSumOf(member, reference) : undefined;
+
+/** The only main column of a list compares the rows, if it has whole numbers. */
+export function findComparedColumn(columns: TableColumn[]): TableColumn | undefined {
+  const main = columns.filter(({member}) => member && isMain(member));
+  const {schema, isDerived, isPrivate} = main[0]?.member ?? {};
+  return main.length === 1 && schema?.type === "integer" && !isDerived && !isPrivate
+    ? main[0]
+    : undefined;
+}
+
+const readAmount = ({member}: TableColumn, {value}: Row<unknown>): number =>
+  Number(memberOf(value, member!.name) ?? 0);
+
+export const addUp = (column: TableColumn, rows: Row<unknown>[]): number =>
+  rows.reduce((sum, row) => sum + readAmount(column, row), 0);
+
+/** A column keeps its plain cells if the user lacks the total, or if an amount is no part of it. */
+export function addBars(column: TableColumn, rows: Row<unknown>[], total: unknown): TableColumn {
+  const amountOf = (row: Row<unknown>): number => readAmount(column, row);
+  if (typeof total !== "number" || !rows.every((row) => amountOf(row) >= 0)) return column;
+  const cell = (row: Row<unknown>): VNode => (
+    <div class="share">
+      {column.cell(row)}
+      <meter aria-label={column.title} max={total || 1} value={amountOf(row)} />
+    </div>
+  );
+  return {...column, class: undefined, cell};
+}

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the page with all data about a person, its erasure and its export say alike.
+import type {CellStates, Collection} from "jotchain/types";
+import type {VNode} from "preact";
+import {type Member, isRevision, listMembers} from "../../registers/members";
+import {isAuthor} from "../../registers/schema";
+import {scopeOfCollection} from "../../registers/scope";
+import {makeTitle} from "../../registers/titles";
+import {applyStates} from "../../state/cells";
+import {isOfCertificate} from "../../state/certificates";
+import {isDeclared} from "../../state/descriptions";
+import {hasInbox} from "../../state/inbox";
+import {traitsOf} from "../../state/template";
+import {t} from "../../texts";
+import "../../texts/en/forms";
+import "../../texts/en/inbox";
+import {formatNumber} from "../../texts/format";
+import {membersOf} from "../differences";
+import {listParts} from "../member_value";
+import type {ReferenceSearch, Referrer} from "../references";
+
+/** Its `link` is the key to the published certificate. */
+const CERTIFICATE_MEMBERS = ["record", "members", "state", "expires"];
+
+export function listShown(
+  {collection, value, ...states}: CellStates & {collection: string; value: unknown},
+  collections: Collection[],
+): (Member & {value: unknown})[] {
+  const scope = scopeOfCollection(collection);
+  const only = isOfCertificate(collection)
+    ? CERTIFICATE_MEMBERS
+    : traitsOf(collection).readableMembers;
+  const values = membersOf(applyStates(value, states));
+  const members = listMembers(collection, collections);
+  return listParts({members, scope, path: []}, Object.fromEntries(values))
+    .filter((member) =>
+      only
+        ? only.includes(member.name)
+        : scope.isDescribed
+          ? !isRevision(member)
+          : !isAuthor(member.name),
+    )
+    .map((member) => Object.assign(member, {value: values.get(member.name)}));
+}
+
+export function nameWithTitle({collection, key, value}: Referrer): string {
+  const title = isDeclared(collection) ? makeTitle(collection, key, value) : key;
+  return title.includes(key) ? title : `${title} ${key}`;
+}
+
+export const Remarks = ({record: {isDeleted, doubt}}: {record: Referrer}): VNode => (
+  <>
+    {isDeleted && <small> {t.records.deletedMark}</small>}
+    {doubt && (
+      <small>
+        {" "}
+        <b>{t.records.doubts[doubt]}</b>
+      </small>
+    )}
+  </>
+);
+
+/** No reference leads to an entry, so neither the search nor an erasure reaches it. */
+export const InboxReminder = (): VNode | null =>
+  hasInbox() ? (
+    <p>
+      {t.inbox.notIncluded}{" "}
+      <span class="unprinted">
+        {t.inbox.eraseByRejecting} <a href="#inbox">{t.inbox.search}</a>
+      </span>
+    </p>
+  ) : null;
+
+/** Says where this search has ended early. */
+export const listGaps = ({isCut, limit, lacksHistory}: ReferenceSearch): string[] => [
+  ...(isCut ? [t.records.searchCut(formatNumber(limit))] : []),
+  ...(lacksHistory ? [t.records.lacksHistory] : []),
+];
