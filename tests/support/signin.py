@@ -4,7 +4,7 @@ import time
 
 import jwt
 
-from harness import Node, fetch
+from harness import Node, fetch, wait_for
 from servers import QuietHandler, serve
 from wallets import Key
 
@@ -41,7 +41,11 @@ class Wallet(Key):
         return self.sign("login+jwt", {"aud": origin or node.api, "nonce": nonce, "scope": scope}, kid)
 
     def log_in(self, node, origin=None, scope="private"):
-        status, answer = call(node, "/v1/login", body=self.login_token(node, origin, scope))
+        def try_login():  # A test that polls can exceed the rate of logins.
+            reply = call(node, "/v1/login", body=self.login_token(node, origin, scope))
+            return reply[0] != 429 and reply
+
+        status, answer = wait_for("a login", try_login)
         assert status == 200, answer
         return answer["access_token"]
 
