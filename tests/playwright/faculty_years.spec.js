@@ -300,22 +300,6 @@ const STEPS = {
     await takePicture(office, "vote");
   },
 
-  async "a teller signs a choice that was never delivered as spoiled"({office, node}) {
-    await send(node, {...VOTE, subject: "Budget", ballot_kind: "confidential"});
-    const ballot = JSON.stringify([{action: "cast_confidential_vote", vote: "3", choice: "A"}]);
-    await node.cli("as", IVO, ballot);
-    await node.cli("withhold", INES, ballot);
-    await go(office, "records/votes/3");
-    await click(office, "Sign the count");
-    await expect(dialogOf(office).locator(".facts")).toHaveText(/for1.*Spoiled0Never delivered1/);
-    await expect(button(dialogOf(office), "Sign the count")).toBeDisabled();
-    await dialogOf(office).getByLabel("never delivered as spoiled").check();
-    await submit(office);
-    const count = {action: "sign_count", vote: "3", counts: [1, 0, 0], spoiled: 1};
-    await node.cli("as", INES, JSON.stringify([count]));
-    await see(office, "The motion is accepted.");
-  },
-
   async "a revoked teacher and voter needs attention, and Rights words the search"({
     office,
     node,
@@ -373,6 +357,28 @@ test.describe(() => {
     const years = {office, ivo, zoe, node, openPage, wallets: await readWallets(node)};
     for (const [title, step] of Object.entries(STEPS)) await test.step(title, () => step(years));
     expect(errors).toEqual([]);
+  });
+
+  test("a teller signs an undelivered choice as spoiled", async ({office, usualRegister: node}) => {
+    const wallets = await readWallets(node);
+    await send(
+      node,
+      ...[IVO, INES].map((name) => ({action: "add_voter", account: wallets[name].id})),
+      {...VOTE, subject: "Budget", ballot_kind: "confidential"},
+    );
+    const ballot = JSON.stringify([{action: "cast_confidential_vote", vote: "1", choice: "A"}]);
+    await node.cli("withhold", INES, ballot);
+    await node.cli("as", IVO, ballot);
+    await node.cli("roles", "Anna Lindqvist", "--give", "teller");
+    await go(office, "records/votes/1");
+    await click(office, "Sign the count");
+    await expect(dialogOf(office).locator(".facts")).toHaveText(/for1.*Spoiled0Never delivered1/);
+    await expect(button(dialogOf(office), "Sign the count")).toBeDisabled();
+    await dialogOf(office).getByLabel("never delivered as spoiled").check();
+    await submit(office);
+    const count = {action: "sign_count", vote: "1", counts: [1, 0, 0], spoiled: 1};
+    await node.cli("as", INES, JSON.stringify([count]));
+    await see(office, "The motion is accepted.");
   });
 });
 

@@ -1,16 +1,15 @@
 """Two peers of a closed network with the template `faculty`, its people, and no records.  It serves a browser as
 usual_register.py does.  The file `second_url` has the address of the second peer.  The command `as NAME ACTIONS`
-submits a list of actions for a person, and `grade NAME KEY CHANGES` changes a result.  `withhold NAME ACTIONS` sends
-no private values."""
+submits a list of actions for a person, and `grade NAME KEY CHANGES` changes a result.  `withhold NAME ACTIONS` submits
+ballots at the second peer, which ends before the first one gets their choices."""
 import functools
 import json
 import os
-from unittest.mock import patch
 
 from browser.attachments import write_png
 from browser.office import ANNA, Person, create_office
 from browser.papers import SiteHandler
-from harness import FOLDER, Node, cache_passphrase_keys, wait_for_peers
+from harness import FOLDER, Node, cache_passphrase_keys, wait_for, wait_for_peers
 from laboratories import sign_in
 from releases.register import wait_until_readable
 from servers import serve
@@ -29,8 +28,12 @@ class FirstPeer(Node):
         if verb == "as":
             sign_in(self, PEOPLE[rest[0]]).submit_and_follow(*json.loads(rest[1]))
         elif verb == "withhold":
-            with patch("jotchain.transactions.join_sd_jwt", lambda token, _: token):
-                self.cli("as", *rest)
+            self.cli("roles", ANNA.name, "--take", "reads_confidential_ballots")
+            wait_for("the change", lambda: second.head()["height"] >= self.head()["height"])
+            sign_in(second, PEOPLE[rest[0]]).submit_and_follow(*json.loads(rest[1]))
+            second.kill()
+            self.cli("roles", ANNA.name, "--give", "reads_confidential_ballots")
+            wait_until_readable(self, "confidential_ballots")
         elif verb == "grade":
             sign_in(self, PEOPLE[rest[0]]).update("results", rest[1], json.loads(rest[2]))
         else:
