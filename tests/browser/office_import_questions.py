@@ -71,7 +71,7 @@ def test_sheet_and_proposed_join() -> None:
         "2023": [header, "C1;Ann;Berg;Law"], "2024": ["Students of 2024", header, "C2;Bo;Lind;Law"]}))
     expect_open_question("Which sheet")
     page.click("2024")
-    page.see("Row 1 looks like a title")
+    page.see("1 left out Students of 2024")
     page.check_accessibility("import_sheet")
     page.click("Last name + First name")
     save(1)

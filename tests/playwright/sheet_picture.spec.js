@@ -72,7 +72,7 @@ test("a picture shows the sheet, and takes her choices", async ({office, usualRe
     await office.keyboard.press("End");
     await checkAccessibility(office, "sheet_picture");
     await takePicture(office, "sheet_picture");
-    await office.keyboard.press("2");
+    for (const key of ["2", "1", "2"]) await office.keyboard.press(key);
     await expect(findTable("Essays").locator("h2")).toHaveText("Essays 4 rows");
     await expect(findTable("Essays").locator("th").last()).toContainText("Whole number");
     await expect(findState(essays, 7)).toBeFocused();
@@ -83,6 +83,13 @@ test("a picture shows the sheet, and takes her choices", async ({office, usualRe
     await expect(findTable("Essays").locator("h2")).toHaveText("Essays 5 rows");
     await chooseRow(essays, 2, "Header");
     await expect(findTable("Essays").locator("h2")).toHaveText("Essays 4 rows");
+  });
+
+  await test.step("without its header, a table takes no record in its place", async () => {
+    await chooseRow(essays, 2, "Leave out");
+    await expect(findTable("Essays")).toContainText("Column 1");
+    await click(main, "Take back the last choice");
+    await expect(findState(essays, 2)).toHaveText("2 header");
   });
 
   await test.step("a letter splits a table, and joins it again", async () => {
@@ -117,13 +124,17 @@ test("a picture shows the sheet, and takes her choices", async ({office, usualRe
 
   await test.step("Import shows the picture if it leaves something out", async () => {
     await office.goto(`${node.url}/#import/create_tool`);
-    const rows = [["More tools"], ["Item", "Count"], ["Rake", 2], ["Hoe", 5], ["Total", 7]];
-    await chooseWorkbook(office, file, {Tools: rows});
-    await expect(findState(tools, 5)).toHaveText("5 left out");
-    await chooseRow(tools, 5, "Record");
-    await expect(main).toContainText("3 rows");
-    await chooseRow(tools, 3, "Leave out");
-    await expect(findState(tools, 3)).toHaveText("3 left out");
+    const rows = [["More tools"], ["Item", "Count"], ["LOFT"], ["Rake", 2], ["Hoe", 5]];
+    await chooseWorkbook(office, file, {Tools: [...rows, ["Total", 7]]});
+    await expect(findState(tools, 6)).toHaveText("6 left out");
+    await chooseRow(tools, 6, "Record");
+    await expect(main).toContainText("4 rows");
+    await chooseRow(tools, 4, "Leave out");
+    await expect(findState(tools, 4)).toHaveText("4 left out");
+    await chooseRow(tools, 3, "Keep as a column");
+    await expect(main.getByRole("row", {name: /^Heading LOFT/}).locator("select")).toHaveValue(
+      "record.heading",
+    );
     await checkAccessibility(office, "import_picture");
     await takePicture(office, "import_picture");
     await click(main, "Check the rows");

@@ -83,6 +83,7 @@ def test_each_choice_of_the_picture_has_an_option():
     assert node.cli("export", "fees", "--columns", "singer").split("\n")[1:] == ["Ansa Rell", "Bero Tamm", "Du"]
     follow(node, propose("lists", lists, "--headings", "6", "--omit-rows", "9"))
     assert node.cli("export", "lists", "--columns", "singer,heading").endswith("Bero Tamm,Fees")
+    assert "Row 5 is empty" in propose("other", lists, "--headings", "5", code=2)
     assert "Both --omit-rows and --headings" in propose("other", lists, "--headings", "6", "--omit-rows", "6", code=2)
 
 
