@@ -467,6 +467,8 @@ export const STEPS = {
     await see(ivo, "You have voted: for.");
     await expect(ivo.getByRole("heading", {name: /Confidential ballots|Counts/})).toHaveCount(0);
     await expect(fact(ivo, "No")).toHaveCount(0);
+    await see(ivo, "Vote: You have voted already.");
+    await expect(ivo.getByText("Vote: You have voted already.")).toBeHidden();
     await expect(button(ivo, /^Vote: /)).toHaveCount(0);
     await go(ivo, "home");
     await expect(ivo.locator(".tables")).toBeVisible();
@@ -496,9 +498,7 @@ export const STEPS = {
 
   async "a late vote is refused, and the quorum and the majority decide"({admin}) {
     await go(admin, "records/votes/1");
-    await expect(admin.locator(".linked[aria-busy=false]").first()).toBeVisible();
-    await expect(button(admin, /^Vote: /)).toHaveCount(0);
-    await expect(admin.locator(".linked p")).toHaveCount(0);
+    await see(admin, "Vote: The deadline of this vote has passed.");
     await follow(admin, /^To count/);
     await expect(admin.locator("tr.record")).toHaveCount(3);
     for (const [number, state] of [

@@ -2,6 +2,7 @@
 // A few rows of a table, each with the buttons of its steps and of the actions that take it.
 import type {RecordName} from "jotchain/types";
 import type {VNode} from "preact";
+import {describeRefusal, isAboutOwner} from "../../forms/refusals";
 import {makeTitle} from "../../registers/titles";
 import {narrowToRecord} from "../../registers/topics";
 import {me} from "../../state/network";
@@ -54,10 +55,20 @@ async function readOffers(props: Props, signal: AbortSignal): Promise<RowOffer[]
     for (const offer of [...listRowOffers(collection, [value]), ...picks]) {
       const record = offer.picked ? {stored: {}, ...parent} : {collection, key, stored: value};
       const refusal = await findRefusal(offer, record, signal).catch(() => undefined);
-      if (!refusal) offers.push({...offer, row: key, record});
+      offers.push({...offer, row: key, record, refusal});
     }
   }
   return offers;
+}
+
+/** Says why no row has the button of an action.  Rows that can be picked exist only for that. */
+function explainMissing(all: RowOffer[]): string[] {
+  const offers = all.some(({picked}) => picked) ? all.filter(({picked}) => picked) : all;
+  const usable = new Set(offers.filter(({refusal}) => !refusal).map(identifyOffer));
+  const sentences = offers
+    .filter((offer) => !usable.has(identifyOffer(offer)) && !isAboutOwner(offer.refusal))
+    .map(({label, refusal}) => `${label}: ${describeRefusal(refusal!)}`);
+  return [...new Set(sentences)];
 }
 
 export function LinkedTable(props: Props): VNode {
@@ -76,9 +87,11 @@ export function LinkedTable(props: Props): VNode {
       me.value?.roles,
     ],
   );
+  const usable = offers.filter(({refusal}) => !refusal);
+  const refusals = explainMissing(offers);
   function makeButtons({key, value, titles}: TitledRow): VNode[] {
     const title = makeTitle(collection, key, value, titles);
-    return offers
+    return usable
       .filter(({row}) => row === key)
       .map((offer) => (
         <Button
@@ -93,7 +106,17 @@ export function LinkedTable(props: Props): VNode {
   const buttons = {title: t.register.rowActions, class: "row-actions unprinted", cell: makeButtons};
   return (
     <div class="linked" aria-busy={isLoading}>
-      <Table rows={rows} columns={offers.length > 0 ? [...columns, buttons] : columns} scrolls />
+      <Table rows={rows} columns={usable.length > 0 ? [...columns, buttons] : columns} scrolls />
+      {refusals.length > 0 && (
+        <details class="unprinted">
+          <summary>{t.register.unavailable}</summary>
+          {refusals.map((sentence) => (
+            <p key={sentence} class="under after">
+              <bdi>{sentence}</bdi>
+            </p>
+          ))}
+        </details>
+      )}
     </div>
   );
 }
