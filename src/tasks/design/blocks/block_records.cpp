@@ -161,7 +161,8 @@ std::set<int> list_own_headings(const tables::Area& area, const NamedBlock& name
     std::set<int> rows;
     for (const auto row : area.rows)
         if (const int number = row.number();
-            named.choices.headings.contains(number) && number > choose_header_row(named) &&
+            named.choices.headings.contains(number) &&
+            !named.choices.omitted_rows.contains(number) && number > choose_header_row(named) &&
             std::cmp_greater_equal(number, named.block.range.first_row))
             rows.insert(number);
     return rows;

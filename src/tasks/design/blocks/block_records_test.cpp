@@ -58,7 +58,8 @@ TEST(OddRows, include_a_sum_below_the_header_until_the_user_keeps_it) {
 
 TEST(OddRows, decide_neither_keys_nor_types) {
     const std::string pupils = "Ines Kraft,H1,7,12\nJon Pohl,H2,8,17\nKim Adler,H3,9,20\n";
-    for (const char* odd : {"Points Possible,,10,20\n", "Target,,(kg),10\n", ",,kg,kg\n"}) {
+    for (const char* odd :
+         {"Points Possible,,10,20\n", "Target,,(kg),10\n", ",,kg,kg\n", ",,-,-\n"}) {
         const auto file = "Pupil,ID,Quiz,Exam\n" + (odd + pupils);
         EXPECT_THAT(describe_blocks(file), ElementsAre("A1:D5 3-5 odd 2")) << odd;
         EXPECT_THAT(propose_source(file),

@@ -329,6 +329,7 @@ class OddRowFinder {
                                !row.words_for_figures.empty();
         if (has_units && (is_apart_ || !has_records_)) return true;
         if (has_records_) return row.confirmed == 0 && row.words_for_figures.size() > 1;
+        if (row.texts + row.numbers + row.confirmed == 0) return true;  // dashes for no unit
         if (row.gaps == 0) return row.contradictions > std::max(row.confirmed, 1);
         return row.contradictions > row.confirmed ||
                (row.confirmed == 0 && has_usual_name(body_, body_.rows[index]));
