@@ -55,6 +55,7 @@ shutil.copytree(real.home, copy.home)
 server.start()
 real_height = write_and_stop(real, "third", "fourth")
 assert not back_up(real)
+time.sleep(1)  # The lines are in the order of their times, which are whole seconds.
 assert back_up(copy)
 for options in (), ("--day", time.strftime("%Y-%m-%d", time.gmtime(time.time() + 86_400))):
     of_copy, of_real = restore(*options)
