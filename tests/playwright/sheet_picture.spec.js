@@ -64,7 +64,10 @@ test("a picture shows the sheet, and takes her choices", async ({office, usualRe
     await expect(essays.locator(".row-state")).toHaveText([
       "1 left out",
       "2 header",
-      ...["3", "4", "5", "6"],
+      "3",
+      "4",
+      "5",
+      "6",
       "7 a record?",
     ]);
     await expect(findTable("Essays").locator("th").last()).toContainText("Text");

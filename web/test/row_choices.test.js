@@ -4,8 +4,12 @@ import {test} from "node:test";
 import {RowChooser} from "../src/designer/proposal/row_choices";
 
 const frame = (name, first_row, last_row) => ({
-  ...{name, origin: name, first_row, last_row},
-  ...{first_column: 0, last_column: 1},
+  name,
+  origin: name,
+  first_row,
+  last_row,
+  first_column: 0,
+  last_column: 1,
 });
 const line = (row, table, role) => ({
   row,

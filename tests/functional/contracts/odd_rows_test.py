@@ -74,7 +74,8 @@ def test_a_wrong_option_is_named():
 
 
 def test_each_choice_of_the_picture_has_an_option():
-    lists = "Singer,May,June\nAnsa Rell,y,n\nBero Tamm,n,y\nCila Voss,y,y\n\nFees,,\nAnsa Rell,n,n\nBero Tamm,y,y\nDu,,\n"
+    lists = ("Singer,May,June\nAnsa Rell,y,n\nBero Tamm,n,y\nCila Voss,y,y\n\n"
+             "Fees,,\nAnsa Rell,n,n\nBero Tamm,y,y\nDu,,\n")
     node = Node("club").create_network(key="founder").start("--alone")
     printed = propose("choir", "Rehearsals,,\n" + lists, "--new-table", "7")
     for line in "first     row 3: Ansa Rell | y | n", "left out  row 7: Fees", "doubtful  row 10: Du":
