@@ -11,6 +11,7 @@ from laboratories import register_contract
 from usual_register import restart, serve_browser, start_usual_register
 
 PICTURES = 60
+UPLOADS_PER_WALLET = 4  # The node refuses a further one.
 SOURCE = """contract gallery version 1;
 collection works { key id: int; picture: file(1 MB); create by admin; }
 view "Gallery" = works publish id, picture;"""
@@ -24,7 +25,7 @@ if __name__ == "__main__":
     node = start_usual_register()
     register_contract(node, SOURCE)
     stored = node.status()["attachments"]["stored"]
-    with ThreadPoolExecutor(10) as pool:
+    with ThreadPoolExecutor(UPLOADS_PER_WALLET) as pool:
         list(pool.map(lambda number: add_picture(node, number), range(PICTURES)))
     wait_for_files(node, stored=stored + PICTURES)
     with run_shipped_caddy(node, FOLDER) as url:
