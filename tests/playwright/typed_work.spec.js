@@ -72,7 +72,13 @@ test("a row of the grid moves to the next version", async ({office, usualRegiste
   };
   await openTable(office, "Holders");
   await type("H001", "Phone", "555 ");
+  // The version comes after the page has read the register, and before it reads the functions.
+  const held = [];
+  await office.route(/v1\/functions/, (request) => held.push(request), {times: 1});
+  await changeSource(node, "", "");
+  await expect.poll(() => held).toHaveLength(1);
   await rename(node, "phone", "mobile");
+  await held[0].continue();
   await expect(office.locator("thead")).toContainText("Mobile");
   await office.keyboard.type("02");
   await office.keyboard.press("Control+Enter");

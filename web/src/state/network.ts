@@ -226,11 +226,14 @@ export async function requestContracts(language: string, signal?: AbortSignal) {
   return list.registers.toSorted((a, b) => b.height - a.height);
 }
 
-async function loadFunctions(loadTemplate: TemplateLoader) {
+async function loadFunctions(loadTemplate: TemplateLoader): Promise<void> {
   const code = labelLanguage.wanted;
   // A page that sees a new version of a contract must also have its functions, so it asks in turn.
   const renewed = isLoaded.peek() ? await requestContracts(code) : undefined;
   const [all, listed] = await Promise.all([client.functions(), renewed ?? requestContracts(code)]);
+  // A function has the version of its contract, unless the next one came between the two requests.
+  if (listed.some(({name, version}) => all.some((one) => one.contract?.name === name && one.version > version)))
+    return loadFunctions(loadTemplate);
   // If the script of a template does not arrive, the pages for any register show its records.
   const found = await loadTemplate(all, listed).catch(() => template.peek());
   batch(() => {
