@@ -251,6 +251,34 @@ TEST(OddRows, keep_a_last_part_that_has_no_number_yet) {
                 ElementsAre("A1:D5 2-5 kept 5"));
 }
 
+TEST(OddRows, include_a_total_that_has_no_figure_yet) {
+    const std::string file =
+        "Part,Unit,Count\nRouter,piece,1\nCard,piece,2\nTotal,,\nCable,metre,4\nPlug,piece,6\n"
+        "Fuse,box,2\nLamp,piece,1\nTape,metre,9\n";
+    EXPECT_THAT(describe_blocks(file), ElementsAre("A1:C9 2-3,5-9 odd 4"));
+}
+
+TEST(OddRows, include_a_tax_between_the_items_of_a_bill) {
+    const auto file = make_workbook({{"Bill",
+                                      {{"No", "Item", "Count", "Amount"},
+                                       {"=1", "Pipe", "=2", "C2*5=>10"},
+                                       {"=2", "Valve", "=4", "C3*5=>20"},
+                                       {"Tax", "", "", "D3*0.1=>2"},
+                                       {"=3", "Pump", "=1", "C5*5=>5"},
+                                       {"=4", "Seal", "=3", "C6*5=>15"},
+                                       {"=5", "Hose", "=6", "C7*5=>30"},
+                                       {"=6", "Clip", "=8", "C8*5=>40"}}}});
+    EXPECT_THAT(describe_blocks(file), ElementsAre("A1:D8 2-3,5-8 odd 4"));
+}
+
+TEST(OddRows, include_the_incomplete_rows_below_the_last_total) {
+    const std::string file =
+        "Name,Code,Role,Monday\nAnn Lee,Q1,Testing,8\nBo Chen,Q2,Testing,7\nCy Dorn,Q3,Review,8\n"
+        "Di Eck,Q4,Review,6\nEd Falk,Q5,Review,8\nFay Gil,Q6,Testing,4\nTotal,,,41\n"
+        "Other Projects,,Review,3\n";
+    EXPECT_THAT(describe_blocks(file), ElementsAre("A1:D9 2-7 odd 8 odd 9"));
+}
+
 TEST(OddRows, include_no_short_last_group) {
     EXPECT_THAT(describe_blocks("Item,Count\nHALL\nLamp,2\nChair,40\n\nSHED\nSaw,1\nAxe,3\n"),
                 ElementsAre("A1:B8 3-4,7-8 odd 2 odd 6"));

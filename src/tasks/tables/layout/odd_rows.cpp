@@ -30,6 +30,7 @@ struct RowComparison {
     int remarks = 0;        // among the contradictions
     int other_figures = 0;  // dates among numbers, and numbers among dates
     int formulas = 0;       // where the column has none
+    int results = 0;        // of formulas, other than zeros and errors
     int numbers = 0;
     int texts = 0;
     int summaries = 0;                      // formulas over other rows, where the column has none
@@ -120,11 +121,14 @@ class OddRowFinder {
         if (!is_end(end)) return;
         std::map<int, OddRow> all;
         for (const auto& one : found) all.emplace(one.row.number(), one);
-        for (const auto row : records.subspan(end))
+        for (const auto row : records.subspan(end)) {
             if (const auto own = compare(row); !own.has_id && !has_familiar_text(row))
                 all.insert_or_assign(
                     row.number(),
                     OddRow{row, own.gaps + own.contradictions > 0 ? Oddity::other : Oddity::apart});
+            else if (const auto unusual = all.find(row.number()); unusual != all.end())
+                unusual->second.oddity = Oddity::apart;
+        }
         found.clear();
         for (const auto& [number, one] : all) found.push_back(one);
     }
@@ -206,6 +210,7 @@ class OddRowFinder {
         if (is_summary) ++result.summaries;
         if (is_summary && usual.is_filled) result.has_inner_summary = true;
         if (!cell.is_entered() && !usual.is_computed) ++result.formulas;
+        if (!is_idle && !cell.is_entered() && look == CellLook::number) ++result.results;
         if (!is_idle || cell.is_entered()) result.has_result = true;
         if (!is_idle && (cell.is_entered() || !usual.is_computed)) ++result.inputs;
         if (look == usual.look && usual.is_typed() && !is_summary) {
@@ -222,6 +227,12 @@ class OddRowFinder {
     [[nodiscard]] std::string_view read_label(std::size_t index) const {
         const auto column = compared_[index].label;
         return column ? body_.rows[index][*column].shown : "";
+    }
+
+    /// Whether the first text of the row stands where the records have no names.
+    [[nodiscard]] bool is_misplaced(const RowComparison& row) const {
+        return !usual_[*row.label].is_filled || row.contradictions > 0 ||
+               (row.label != lead_ && usual_[lead_].is_typed());
     }
 
     [[nodiscard]] bool is_at_edge(std::size_t index) const {
@@ -256,6 +267,10 @@ class OddRowFinder {
             return row.inputs == 0 || usual_[lead_].look == CellLook::number ? Oddity::prepared
                                                                              : Oddity::other;
         if (is_lone(row) && !row.label && row.gaps > 1 && is_apart_) return Oddity::other;
+        if (row.inputs == 1 && row.label && row.results > 0) {
+            if (is_misplaced(row) || (is_lone(row) && is_apart_)) return Oddity::other;
+            if (is_lone(row)) return Oddity::unusual;
+        }
         if (row.has_id)
             return is_lone(row) && row.gaps > 1 ? std::optional{Oddity::unusual} : std::nullopt;
         if (row.inputs == 1 && row.remarks > 0) return Oddity::heading;
@@ -276,7 +291,8 @@ class OddRowFinder {
             return row.inputs - row.summaries < 2 ||
                    !(row.has_id || (row.gaps == 0 && !is_at_edge(index)));
         const auto label = read_label(index);
-        if (row.label == lead_ && is_total_label(label) && index + 1 == compared_.size())
+        if (is_total_label(label) &&
+            (row.label == lead_ ? index + 1 == compared_.size() || is_lone(row) : row.inputs == 1))
             return true;
         if (row.numbers == 0 || (row.has_id && row.gaps == 0)) return false;
         const bool has_hint = names_statistic(label);
@@ -316,9 +332,7 @@ class OddRowFinder {
         const auto label = read_label(index);
         const bool is_sentence = std::ranges::count(label, ' ') >= kSentenceSpacesMin &&
                                  usual.count_outline(label) == 0 && is_at_edge(index);
-        const bool is_misplaced = !usual.is_filled || row.contradictions > 0 ||
-                                  (row.label != lead_ && usual_[lead_].is_typed());
-        return is_set_off(index) || is_sentence || is_misplaced ||
+        return is_set_off(index) || is_sentence || is_misplaced(row) ||
                (!has_records_ && has_headings_) || (is_apart_ && index >= complete_end_);
     }
 
@@ -340,7 +354,8 @@ class OddRowFinder {
         const auto& row = compared_[index];
         if (is_apart_ && index >= complete_end_ && row.gaps * 2 > usual_count_) return true;
         if (!has_only_figures(row)) return false;
-        const bool is_computed = row.formulas == row.numbers;
+        const bool is_computed =
+            row.formulas == row.numbers || (row.lacks_id && row.results == row.numbers);
         const bool has_name = row.label && usual_[*row.label].look == CellLook::words;
         return is_at_edge(index) ? (row.lacks_id && !has_name) || is_apart_ || is_computed
                                  : row.lacks_id && is_computed;
