@@ -74,11 +74,11 @@ page.choose_file(spreadsheet)
 page.see("Tools: ID", ".sentences")
 page.click(named("Adjust"))
 for column in "Name", "Location", "Inspected":
-    page.click(f"{named('Public')}: {column}")
+    page.click(f"{named('Not private')}: {column}")
 page.see("Tools: ID, Name, Location, Inspected", ".sentences")
 page.click(named("Adjust"))
 take_picture("first_design", 1200, 900)
-page.click(named("These columns may be public permanently"))
+page.click(named("These columns will never be private"))
 page.click(named("Create and import"))
 page.see("The register is ready. Tools: 3 rows are saved.")
 

@@ -320,7 +320,7 @@ def filter_by_a_rare_department():
 def visit_on_a_phone():
     page.sign_out()
     page.size(390, 844)
-    page.see("You can read what is public.")
+    page.see("You can read what is not private.")
     page.click("Search")
     page.fill("Search everything", "S004")
     page.click("S004")

@@ -103,7 +103,7 @@ def check_node_that_stops_answering():
     save_and_hold(ivo, "Save")
     node.process.send_signal(signal.SIGSTOP)
     ivo.run("release()")
-    ivo.see("No answer from the node since")
+    ivo.see("No answer from the server since")
     ivo.see("Kept in this tab.")
     correct(ivo, "Zoë Berg", Department="Optics")
     ivo.click("Save")
@@ -138,7 +138,7 @@ def check_node_that_is_killed():
     ivo.see("C2 Waiting")
     ivo.check_accessibility()
     third.start(link=node.magnet)
-    ivo.see("C2 Saved, not final yet")
+    ivo.see("C2 Saving…")
     witness.start("--vote", link=node.magnet, mine=False)
     wait_for_peers(*nodes)
     ivo.see_no("not final yet")
@@ -157,7 +157,7 @@ def check_function_that_changes_meanwhile():
     ANNA.submit(node, {"action": "register_function", "token": ANNA.sign_token("function+jwt", function)})
     ivo.call("Network.setBlockedURLs", urls=[])
     ivo.go("#changes")
-    ivo.see("This function has a new version. Open its form again. Refused", ".feed")
+    ivo.see("The register has changed. Open the form again. Refused", ".feed")
     assert count_transactions() == before
 
 

@@ -10,7 +10,7 @@ from browser.papers import submit_final, wait_for_issued
 
 FIRST, SECOND = ("MATH", "2026/17"), ("MATH/2026", "17")
 MANY = [f"C{number}" for number in range(20)]  # more than one transaction moves
-RISK = "no second copy. Private values are lost if this node’s disk fails."
+RISK = "no second copy. Private values are lost if this server’s disk fails."
 
 node = start_old_network(Node(ANNA.home.name))
 ANNA.submit(node, *add_pairs(FIRST, SECOND), call("enrol_student", FIRST),
@@ -55,7 +55,8 @@ page.go("#guide")
 page.see("Undo an enrolment")
 page.see("Correct a mistyped ID")
 page.go("#home")
-page.see("If a node is lost")
+page.see("Recent changes")
+page.see("Backups")
 page.see_no("needs an upgrade")
 
 page.go("#courses/MATH%2F2026")

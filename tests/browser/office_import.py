@@ -42,7 +42,7 @@ def test_480_rows():
     page.check_accessibility("import_file")
     page.drop("students", STUDENT_HEADER, *students)
     page.see("Which column is which?")
-    assert page.text("main .pill") == "Public Private Private Public"
+    assert page.text("main .pill") == "Not private Private Private Not private"
     page.check_accessibility("import_columns")
     page.click("Check the rows")
     for text in "3 rows need attention. 477 rows are ready.", "Name is missing.", "S337 is also in row 339.":
@@ -113,7 +113,7 @@ def test_old_file():
 
 def test_columns():
     page.click("Import another file")
-    page.fill("Where do the rows go?", "add_course")
+    page.fill("Where do the rows go?", "courses")
     assert "course.id,course.name" in page.download("Save an example").read_text()
     page.drop("workbook", "PK\3\4\0")
     page.see("damaged", "[role=alert]")

@@ -199,9 +199,9 @@ address = propose(
     {"action": "retire_function", "name": "erase_student"})
 admin.go(address)
 for text in ("and 7 more", "deleted after 7 days 1 day", "100 blocks", "2. Let “<img src=x>\\u{202e}” in", impostor.id,
-             "(new participant)", "Gets Admin", "4. Replace the key of Anna Lindqvist", "5. Revoke Ines",
+             "(new person)", "Gets Admin", "4. Replace the key of Anna Lindqvist", "5. Revoke Ines",
              "6. Reinstate Ines",
-             "Every participant", "Private fields grade None", "jotchain proposals --source",
+             "Everyone", "Private fields grade None", "jotchain proposals --source",
              "8. Retire the function erase_student"):
     admin.see(text)
 assert "\u202e" not in admin.text() and admin.run("document.images.length") == 0
@@ -218,7 +218,7 @@ for text in "Withdrawn", "Approved", "1 of 2 approvals":
     admin.see(text)
 admin.check_accessibility()
 admin.click("Look")
-admin.see("Another participant already has this name")
+admin.see("Somebody else already has this name")
 
 # Neither a name nor a role can pass for another one.
 for person, name, warning in (impostor, "W\u0435n Tanaka", "different alphabets"), (thief, "Wen Tanaka\u2800", "look blank"):

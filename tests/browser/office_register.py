@@ -65,7 +65,7 @@ def expect_rows(*keys: str) -> None:
 def check_network_without_register() -> None:
     page.see("An admin can make one from a spreadsheet: Anna Lindqvist.")
     page.sign_in(ANNA)
-    page.see("This network has no register yet")
+    page.see("There is no register yet")
     page.expect("main a.main", ["#design"], "e.hash")
     page.check_accessibility("no_register")
 

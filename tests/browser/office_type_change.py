@@ -126,7 +126,7 @@ def convert_with_approvals() -> None:
     designer.choose_type(admin, "Ort", "Auswahl", ["Halle", "Werkstatt"])
     admin.click("Öffentlich")
     admin.see("Dieser Wert steht nicht zur Auswahl.")
-    admin.see("Die privaten Werte dieser Spalte werden dauerhaft öffentlich.")
+    admin.see("Die Werte dieser Spalte werden nie wieder privat sein.")
     admin.check_accessibility("designer_misfits")
     designer.correct_values(admin, {"Hale": "Halle"})
     designer.confirm_type(admin, needs_approval=True)

@@ -48,7 +48,7 @@ def make_register() -> None:
     page.click("Anpassen: Nachweise")
     page.click("Jedem Eintrag eine laufende Nummer geben", within="Nachweise")
     page.see("Nachweise: Personal-Nr., Kurs")
-    page.click("Diese Spalten dürfen dauerhaft öffentlich sein")
+    page.click("Diese Spalten werden nie privat sein")
     page.check_accessibility("week_proposal")
     page.click("Anlegen und importieren")
     page.see("Das Register ist fertig.")

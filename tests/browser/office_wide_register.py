@@ -30,7 +30,7 @@ def propose() -> None:
     page.click("Require a reason for each correction and deletion")
     page.click("Let a person sign each record")
     page.click(f"Signs: {ANNA.name}")
-    page.click("These columns may be public permanently")
+    page.click("These columns will never be private")
     page.see("the register is saved in 6 parts")
     page.click("Propose the register")
     page.see(f"{ANNA.name} would have 17 roles, and the limit is 16.")

@@ -12,7 +12,7 @@ from browser.organisations import (
     found_network,
     let_in,
     share_the_work,
-    take_invitation,
+    show_next_step, take_invitation,
 )
 from harness import FOLDER, wait_for
 from key_limits import list_key_sizes
@@ -43,6 +43,8 @@ def join(node: WaitingService, organisation: str, name: str) -> CountedPage:
 forest = run_setup("forest")
 ada = found_network(browser, tally, forest.link, "Timber", "Bergs Försäljning", "Ada Berg")
 assert forest.wait_until_ready().get("/v1/welcome")["closed"] and not ada.run("location.hash").count("setup")
+ada.see_no("The network depends on")
+show_next_step(ada)
 ada.see("The network depends on the node “Bergs Försäljning node”.")
 ada.check_accessibility("survival_alone")
 assert "next step: Get a further node" in forest.cli("status"), "a node that has never had a peer misses none"

@@ -99,7 +99,7 @@ async function expectWarningsOfEndedOffers(admin) {
   const dialog = admin.getByRole("dialog");
   await openTable(admin, "Licences");
   await chooseInHeading(admin, "Status", "Change the type");
-  await admin.getByLabel("New type").selectOption("Choice, but public");
+  await admin.getByLabel("New type").selectOption("Choice, but not private");
   await expect(dialog).toContainText("switches the published view");
   await click(admin.locator("dialog footer"), "Close");
 
@@ -117,7 +117,7 @@ test.describe(() => {
     test.slow();
     await office.locator("nav.side").getByRole("link", {name: "New register"}).click();
     await office.locator("input[type=file]").setInputFiles(`${node.folder}/Licensing.xlsx`);
-    await office.getByLabel("may be public permanently").check();
+    await office.getByLabel("will never be private").check();
     await click(office, "Create and import");
     await expect(office.getByText("The register is ready.")).toBeVisible();
 

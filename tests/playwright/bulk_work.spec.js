@@ -200,7 +200,7 @@ test("bulk work explains its refusals, and waits for a full disk", async ({
     await node.restart("--disk-reserve", 2 ** 30);
     await click(dialog, "Save");
     await expect(office.locator(".working")).toContainText("0 of 194 records saved");
-    await expect(office.locator(".working")).toContainText("The disk of this node is full.");
+    await expect(office.locator(".working")).toContainText("The disk of the server is full.");
     await takePicture(office, "bulk_progress");
     await node.restart();
     await expectCount(node, "empty.phone=false", RECORDED_ROWS - 1);

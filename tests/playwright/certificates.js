@@ -46,7 +46,7 @@ export async function addCertificate(page, table, title, columns, end) {
   if (end) await dialog.getByLabel("Last day").selectOption(end);
   await expect(dialog.locator(".sentences[aria-live] li")).toHaveText([
     /The certificate of .* is new/,
-    ...(end && end !== NO_END ? [/ends on the day in .*, which becomes public/] : []),
+    ...(end && end !== NO_END ? [/ends on the day in .*, which is not private/] : []),
     /Certify/,
   ]);
   await expect(dialog.getByRole("button", {name: "Apply the change"})).toBeEnabled();

@@ -5,7 +5,7 @@ import {expect} from "@playwright/test";
 import {applyChange, chooseInHeading} from "./columns.js";
 import {addRetentionView, startErasure} from "./erasure_steps.js";
 import {signIn, test} from "./fixtures.js";
-import {openTable, takePicture, typeInto} from "./grid.js";
+import {openTable, showTable, takePicture, typeInto} from "./grid.js";
 
 test.use({nodeScript: "licence_register.py"});
 
@@ -207,6 +207,7 @@ test("a table and then the register are retired", async ({
   await office.goto(`${node.url}/#design/licensing`);
 
   await test.step("a table to which another one refers is refused", async () => {
+    await showTable(office, "Licences");
     await click(office, "Retire the table: Licences");
     await expect(dialog).toContainText("Fees refers to this table.");
     await expect(dialog.getByRole("button", {name: "Erase and retire"})).toBeHidden();
@@ -215,9 +216,10 @@ test("a table and then the register are retired", async ({
   });
 
   await test.step("the only admin retires a table at once", async () => {
+    await showTable(office, "Fees");
     await click(office, "Retire the table: Fees");
     await expect(dialog).toContainText("Fees: 61 records");
-    await expect(dialog).toContainText("The public values of Fees: Fee no. and Licence");
+    await expect(dialog).toContainText("What is not private in Fees: Fee no. and Licence");
     await takePicture(office, "retire_table");
     await confirm(office, "Erase and retire");
     await expect(dialog).toContainText("The retirement is complete.");
@@ -317,7 +319,7 @@ test("a table and then the register are retired", async ({
   await test.step("a workbook with the same names becomes a new register", async () => {
     await office.goto(`${node.url}/#design`);
     await office.locator("main input[type=file]").setInputFiles(`${node.folder}/Licensing.xlsx`);
-    await office.getByLabel("may be public permanently").check();
+    await office.getByLabel("will never be private").check();
     await office.getByRole("button", {name: /^Propose/}).click();
     await approveAsIvo();
     await expect(office.getByText("The register is ready.")).toBeVisible();

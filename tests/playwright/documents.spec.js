@@ -84,7 +84,9 @@ const STEPS = {
   async "the admin writes an invoice beside a real record"({office}) {
     await setUpDocuments(office, "licences");
     await writeWording(office, "licences", INVOICE);
-    await expect(office.locator("main")).toContainText("Every participant can read a wording");
+    await expect(office.locator("main")).toContainText(
+      "A wording is not private. All colleagues can read",
+    );
     await expect(office.locator("aside")).toContainText("Logo (no picture is chosen yet)");
     await chooseLogo(office, "Harbour");
     const paper = findDocuments(office);

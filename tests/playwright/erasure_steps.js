@@ -3,13 +3,14 @@
 import {expect} from "@playwright/test";
 import {click} from "./button_steps.js";
 import {goTo} from "./document_steps.js";
-import {follow, takePicture} from "./grid.js";
+import {follow, showTable, takePicture} from "./grid.js";
 
 const VIEW = "Ended six years ago";
 
 /** An admin adds the view "Ended six years ago" to the register `licensing`, and opens it. */
 export async function addRetentionView(page, table, column) {
   await goTo(page, "design/licensing");
+  await showTable(page, table);
   await click(page, `Add a view: ${table}`);
   await page.getByLabel("Name of the view").fill(VIEW);
   await page.getByLabel("Column", {exact: true}).selectOption(column);

@@ -17,7 +17,15 @@ import {
   see,
   submit,
 } from "./faculty_pages.js";
-import {expectCell, follow, openTable, takePicture, typeInto, waitUntilSaved} from "./grid.js";
+import {
+  expectCell,
+  follow,
+  openTable,
+  showTable,
+  takePicture,
+  typeInto,
+  waitUntilSaved,
+} from "./grid.js";
 import {invite} from "./invitations.js";
 
 const [ANNA, WEN, IVO, INES] = ["Anna Lindqvist", "Wen Tanaka", "Ivo Petrov", "Ines Duarte"];
@@ -125,13 +133,13 @@ export const STEPS = {
   async "Import in the menu makes no name public unseen"({registrar, admin}) {
     const target = registrar.getByLabel("Where do the rows go?");
     await follow(registrar, "Import");
-    await expect(target).toHaveValue("");
+    await expect(target).toHaveValue("-");
     await chooseFile(registrar, STUDENTS);
     await see(registrar, "Students · rows.csv");
 
     await openTable(registrar, "Courses");
     await follow(registrar, "Import");
-    await expect(target).toHaveValue("create_course");
+    await expect(target).toHaveValue("courses");
     await chooseFile(registrar, STUDENTS);
     await see(registrar, "Which table is rows.csv for?");
     await expect(button(registrar, "Continue")).toBeDisabled();
@@ -163,16 +171,20 @@ export const STEPS = {
       "Department: Physics",
     ]);
 
-    await follow(admin, "Import");
-    const groups = admin.getByLabel("Where do the rows go?").locator("optgroup");
-    await expect(groups.first().locator("option")).toContainText([
-      "Students",
-      "Courses",
-      "Results",
-    ]);
-    await expect(groups.last()).toContainText("Enrol");
-    await expect(groups.last().locator("[value=add_course]")).toHaveCount(0);
-    await expect(groups.last().locator("[value*=certificate], [value^=skip_]")).toHaveCount(0);
+    await follow(registrar, "Home");
+    await follow(registrar, "Import");
+    await expect(target.locator("option")).toContainText(["Students", "Courses", "Results"]);
+    await expect(target).not.toContainText("Enrol");
+    const action = registrar.getByLabel("What is done with each row?");
+    await target.selectOption("Results");
+    await expect(action).toHaveValue("enrol_student");
+    for (const table of ["Students", "Courses"]) {
+      await target.selectOption(table);
+      await expect(action).toHaveValue(/^create_/);
+      await expect(
+        action.locator("[value=add_course], [value*=certificate], [value^=skip_]"),
+      ).toHaveCount(0);
+    }
   },
 
   async "the registrar imports students and courses"({registrar}) {
@@ -193,6 +205,7 @@ export const STEPS = {
 
   async "an admin sees the conditions under which a teacher grades"({admin}) {
     await go(admin, "rights");
+    await showTable(admin, "Results");
     await click(admin, /teacher in Results/);
     const limit = dialogOf(admin).getByRole("group", {name: "In which records"});
     await expect(limit).toContainText(/Changes Grade.*Teacher.*open/s);
@@ -203,7 +216,7 @@ export const STEPS = {
   },
 
   async "an admin names an artist"({admin}) {
-    await follow(admin, "People and nodes");
+    await follow(admin, "People and roles");
     await see(admin, "Results (in part)");
     await click(admin, `Change: ${INES}`);
     await expect(dialogOf(admin).getByLabel("Transcript")).toBeVisible();
@@ -316,7 +329,7 @@ export const STEPS = {
     await go(zoe, "records/students/S2");
     await expect(fact(zoe, "Name")).toContainText("hidden");
     await expect(fact(zoe, "Credits")).toContainText("hidden");
-    await see(zoe, "None that your roles open.");
+    await expect(linked(zoe, "Results")).toHaveCount(0);
     await go(zoe, resultOf("C1", "S2", 1));
     await expect(fact(zoe, "Grade")).toContainText("hidden");
     await go(zoe, "records/students/S1");
@@ -337,7 +350,7 @@ export const STEPS = {
   },
 
   async "a lost key does not make her publish her name"({admin, openPage}) {
-    await follow(admin, "People and nodes");
+    await follow(admin, "People and roles");
     await click(admin, "Change: S1");
     await click(admin, "Replace a lost key…");
     const visitor = await openPage();

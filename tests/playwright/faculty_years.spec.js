@@ -422,7 +422,7 @@ test.describe(() => {
     await follow(office, "Home");
     await office.locator(".todo").getByRole("link", {name: "Upgrade"}).click();
     await expect(office.locator("main")).toContainText(
-      "Only this node gets the role that reads all of Confidential ballots.",
+      "Only the server gets the role that reads all of Confidential ballots.",
       {timeout: test.info().timeout},
     );
     await takePicture(office, "upgrade");

@@ -17,7 +17,7 @@ test("the register does all that the workbook did", async ({office, usualRegiste
   await test.step("the workbook becomes a register", async () => {
     await office.locator("nav.side").getByRole("link", {name: "New register"}).click();
     await office.locator("input[type=file]").setInputFiles(`${node.folder}/Licensing.xlsx`);
-    const published = office.locator("section", {hasText: "What becomes public"});
+    const published = office.locator("section", {hasText: "What is not private"});
     for (const choice of ["Harbour", "Market stall", "Expired", "Transfer", "Failed"])
       await expect(published).toContainText(choice);
     await click(office, "Adjust: Rights and history");
@@ -26,7 +26,7 @@ test("the register does all that the workbook did", async ({office, usualRegiste
     await expect(office.getByLabel("Writes (cashier)").and(office.locator(":checked"))).toHaveCount(
       1,
     );
-    await office.getByLabel("may be public permanently").check();
+    await office.getByLabel("will never be private").check();
     await click(office, "Create and import");
     await expect(office.getByText("The register is ready.")).toBeVisible();
     for (const saved of ["Holders: 100", "Licences: 200", "Invoices: 150", "Inspections: 50"])

@@ -55,6 +55,16 @@ export async function openTable(page, name) {
   await expect(page.getByRole("grid", {name})).toBeVisible();
 }
 
+/** Rights and Change the register show one table at a time.  A register with one has no choice. */
+export async function showTable(page, name) {
+  const [field, heading] = [
+    page.locator("main").getByLabel("Table", {exact: true}),
+    page.locator("main :is(section > h2, thead th)").getByText(name, {exact: true}),
+  ];
+  await field.or(heading).first().waitFor();
+  if (await field.isVisible()) await field.selectOption({label: name});
+}
+
 export async function typeInto(page, key, heading, text) {
   await (await findCell(page, key, heading)).click();
   await page.keyboard.type(text);

@@ -127,7 +127,7 @@ test("two clerks work through the inbox", async ({office, browser, usualRegister
   await expect(ivo.getByRole("link", {name: "H007 Quentin Zabriskie"})).toBeVisible();
   await takePicture(ivo, "inbox_entry");
   const late = await fillEntry(ivo, {"Holder ID": "H601"});
-  await expect(late).toContainText("Becomes public: Holder ID.");
+  await expect(late).toContainText("Not private: Holder ID.");
   await expect(late).toContainText("Can be published: Holder ID and Name.");
   await takePicture(ivo, "inbox_accept");
 

@@ -11,7 +11,7 @@ import {
 } from "./certificates.js";
 import {applyChange} from "./columns.js";
 import {signIn, test} from "./fixtures.js";
-import {follow, openTable, takePicture} from "./grid.js";
+import {follow, openTable, showTable, takePicture} from "./grid.js";
 import {chooseWorkbook} from "./workbooks.js";
 
 const PLACES = ["Harbour", "Market", "School", "Garden", "Library", "Museum", "Bridge", "Depot"];
@@ -60,7 +60,7 @@ test.describe(() => {
     await test.step("the workbook is registered and imported", async () => {
       await follow(office, "New register");
       await chooseWorkbook(office, `${node.folder}/Town.xlsx`, WORKBOOK);
-      await office.getByLabel("may be public permanently").check();
+      await office.getByLabel("will never be private").check();
       await click(main, "Create and import");
       await expect(main.getByText("3 rows are saved.").nth(19)).toBeVisible();
       await expect(main.getByText("The register is ready.")).toBeVisible();
@@ -87,7 +87,7 @@ test.describe(() => {
 
     await test.step("a table is added, and another one joins a group", async () => {
       await office.goto(`${node.url}/#design/town`);
-      await main.getByLabel("Tables shown").selectOption("Depot audits");
+      await showTable(office, "Depot audits");
       await main.getByLabel("Group in the menu").fill("Works");
       await addTable(office, "Keys");
       await expect(main.locator(".sentences").first()).toContainText(
@@ -102,7 +102,8 @@ test.describe(() => {
       await openTable(office, "Depot audits");
       await takePicture(office, "large_menu");
       await follow(office, "Rights");
-      await main.getByLabel("Tables shown").selectOption("Works");
+      await expect(main.locator("optgroup[label=Works] option")).toHaveText(["Depot audits"]);
+      await showTable(office, "Depot audits");
       await expect(main.locator("thead th")).toHaveText(["Role", "Depot audits"]);
       await takePicture(office, "large_rights");
       await follow(office, "Import");
@@ -141,7 +142,7 @@ test.describe(() => {
     await test.step("a review names only the table that changes", async () => {
       await node.cli("roles", "Ivo Petrov", "--give", "admin");
       await office.goto(`${node.url}/#design/town`);
-      await main.getByLabel("Tables shown").selectOption("Depot grants");
+      await showTable(office, "Depot grants");
       await main.getByLabel("Group in the menu").fill("Works");
       await expect(main).toContainText("Depot grants moves");
       await click(main, "Propose the change");

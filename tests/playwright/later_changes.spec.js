@@ -14,7 +14,7 @@ import {
 } from "./certificates.js";
 import {applyChange, chooseType, finishConversion} from "./columns.js";
 import {test} from "./fixtures.js";
-import {expectCell, follow, openTable} from "./grid.js";
+import {expectCell, follow, openTable, showTable} from "./grid.js";
 
 test.use({nodeScript: "licensing_office.py"});
 
@@ -98,13 +98,13 @@ test("columns change, a certificate ends with its licence, and an erasure is fin
   await createRegister(office, node);
 
   await test.step("a private date and a private file become public after a warning", async () => {
-    await chooseType(office, "Born", "Date, but public");
-    await expect(dialog).toContainText(/public permanently.*Nobody can erase.*18 Apr 1980/);
+    await chooseType(office, "Born", "Date, but not private");
+    await expect(dialog).toContainText(/never be private again.*nobody can erase.*18 Apr 1980/);
     await checkAccessibility(office, "becomes_public");
     await finishConversion(office);
     writeFileSync(`${node.folder}/mei.txt`, "A likeness");
     await node.cli("submit", "--final", "update_holder", "id=H3", "photo=@mei.txt");
-    await chooseType(office, "Photo", "File, but public");
+    await chooseType(office, "Photo", "File, but not private");
     await expect(dialog).toContainText("For example: mei.txt");
     await finishConversion(office);
     expect(await node.get("/v1/state/holders/H1")).toMatchObject({born_2: "1980-04-18"});
@@ -158,6 +158,7 @@ test("columns change, a certificate ends with its licence, and an erasure is fin
 
   await test.step("a table gets another label", async () => {
     await office.goto(`${node.url}/#design/licensing`);
+    await showTable(office, "Invoices");
     await click(office, "Rename the table: Invoices");
     await dialog.getByLabel("Name of the table").fill("Fees");
     await dialog.getByLabel("Name of one record").fill("Fee");
@@ -174,7 +175,7 @@ test("columns change, a certificate ends with its licence, and an erasure is fin
     await expect(dialog.getByRole("button", {name: "Apply the change"})).toBeDisabled();
     await dialog.getByLabel("Last day").selectOption("Ends (private)");
     await expect(dialog).toContainText("ends on the day in Ends");
-    await expect(dialog).toContainText("The last day of each certificate becomes public.");
+    await expect(dialog).toContainText("The last day of each certificate is not private.");
     await checkAccessibility(office, "certificate_end");
     await click(dialog, "Cancel");
     await addCertificate(
@@ -190,7 +191,7 @@ test("columns change, a certificate ends with its licence, and an erasure is fin
     await issueTicked(
       office,
       1,
-      "The last day, 18 Apr 2091, becomes public.",
+      "The last day, 18 Apr 2091, will not be private.",
       "L2: Its last day has passed.",
     );
   });
@@ -207,7 +208,7 @@ test("columns change, a certificate ends with its licence, and an erasure is fin
     await outsider.close();
     await node.cli("submit", "update_licence", "id=L1", "issued=2091-04-18");
     await expect(main).toContainText("This certificate is out of date.");
-    await expect(main).toContainText("The last day, 17 Apr 2092, becomes public.");
+    await expect(main).toContainText("The last day, 17 Apr 2092, will not be private.");
     await checkAccessibility(office, "certificate_outdated");
   });
 

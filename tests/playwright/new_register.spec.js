@@ -41,8 +41,8 @@ test.describe(() => {
       await main.locator("input[type=file]").setInputFiles(`${node.folder}/Licensing.xlsx`);
       const licences = findSection(office, "Licences");
       await expect(licences.locator("th")).toContainText([
-        /Key Public/,
-        /One of Holders\s+Public/,
+        /Key Not private/,
+        /One of Holders\s+Not private/,
         /Expires.*Computed/,
       ]);
       await expect(findPicture(office, "Licences")).toContainText("Market stall");
@@ -101,7 +101,7 @@ test.describe(() => {
 
     await test.step("an interrupted import takes the same rows", async () => {
       await office.route("**/v1/import/*", (route) => route.abort());
-      await office.getByLabel("may be public permanently").check();
+      await office.getByLabel("will never be private").check();
       await Promise.all([
         office.waitForRequest("**/v1/import/*"),
         click(main, "Create and import"),
@@ -145,7 +145,7 @@ test.describe(() => {
       await click(main, "Adjust: Calls");
       await main.getByLabel("Type: Due").selectOption("One of Dues");
       await expect(main.locator(".table-preview").first()).toContainText("One of Dues");
-      await office.getByLabel("may be public permanently").check();
+      await office.getByLabel("will never be private").check();
       await click(main, "Add and import");
       await expect(main.locator(".result")).toHaveText("Due: choose a record from the list.");
       await openTable(office, "Calls");
@@ -214,7 +214,7 @@ test.describe(() => {
       await expect(findSection(office, "Rights")).toContainText("Earlier private values are kept.");
       await expect(main.getByText("Reads private columns")).not.toContainText("Ines Duarte");
       await takePicture(office, "second_workbook");
-      await office.getByLabel("may be public permanently").check();
+      await office.getByLabel("will never be private").check();
       await click(main, "Add and import");
       await expect(main).toContainText("Visits: 3 rows are saved.");
       expect(await readVersion()).toBe(version + 1);

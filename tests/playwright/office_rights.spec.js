@@ -243,7 +243,7 @@ test("each person sees and changes what their job needs", async ({
       await office.getByLabel(`Type: ${key}`).selectOption("string");
     }
     await expect(office.locator(".table-preview", {hasText: /Holder ID\s*Text/})).toBeVisible();
-    await office.getByLabel("may be public permanently").check();
+    await office.getByLabel("will never be private").check();
     await click(office, "Create and import");
     await expect(office.getByText("The register is ready.")).toBeVisible();
     for (const setUp of [setUpCashier, setUpTrainee, setUpInspector, setUpSteps])

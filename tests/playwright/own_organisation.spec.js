@@ -66,7 +66,7 @@ test("one click prepares service accounts", async ({office, usualRegister: node}
   });
 
   await test.step("the invitation, the log of reads and backups are as before", async () => {
-    await follow("People and nodes");
+    await follow("People and roles");
     await click("Invite a colleague");
     await expect(dialog.locator("code")).toHaveText(`${node.url}/#welcome/join`);
     await office.keyboard.press("Escape");
@@ -87,7 +87,7 @@ test("one click prepares service accounts", async ({office, usualRegister: node}
     await main
       .locator("input[type=file]")
       .setInputFiles({name: "boats.csv", mimeType: "text/csv", buffer});
-    await office.getByLabel("may be public permanently").check();
+    await office.getByLabel("will never be private").check();
     await click("Create and import");
     await expect(main).toContainText("The register is ready.");
     await openTable(office, "Boats");

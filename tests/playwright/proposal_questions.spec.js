@@ -79,7 +79,7 @@ test("a workbook becomes what its owner answers", async ({office, usualRegister:
     await expect(findState(findPicture(office, "Tenors"), 5)).toHaveText("5 left out");
     await checkAccessibility(office, "proposal_questions");
     await takePicture(office, "proposal_questions");
-    await office.getByLabel("may be public permanently").check();
+    await office.getByLabel("will never be private").check();
     await main.getByRole("button", {name: "Create and import"}).click();
     await expect(main).toContainText("The register is ready.");
     expect((await node.get("/v1/contracts/choir")).source).not.toContain("Prem");

@@ -2,13 +2,14 @@
 // What an admin does on the page Rights.  Tables, columns and choices have their labels.
 import {expect} from "@playwright/test";
 import {applyChange, chooseInHeading} from "./columns.js";
-import {follow, openTable, takePicture} from "./grid.js";
+import {follow, openTable, showTable, takePicture} from "./grid.js";
 
 const click = (within, name) => within.getByRole("button", {name}).click();
 
-export async function openRights(page) {
+export async function openRights(page, table) {
   await follow(page, "Rights", {exact: true});
-  await expect(page.getByRole("region", {name: "Roles and tables"})).toBeVisible();
+  await expect(page.getByRole("table", {name: "Roles and tables"})).toBeVisible();
+  if (table) await showTable(page, table);
 }
 
 async function apply(page, picture) {
@@ -26,7 +27,7 @@ async function tickColumns(group, columns = []) {
 
 /** Opens the dialog of a role, which may be new.  `sees` and `changes` are lists, or "all". */
 export async function chooseRights(page, role, table, {sees, where, changes}) {
-  await openRights(page);
+  await openRights(page, table);
   const dialog = page.getByRole("dialog");
   const cell = page.getByRole("button", {name: `Rights of ${role} in ${table}`});
   if (await cell.count()) {
@@ -65,14 +66,14 @@ export async function giveRole(page, role, ...names) {
 
 /** Gives a column its first steps, each with `from`, `to`, `role`, `label` and `reason`. */
 export async function setSteps(page, table, column, steps) {
-  await openRights(page);
+  await openRights(page, table);
   const dialog = page.getByRole("dialog");
   await click(page, `Steps in ${table}`);
   await dialog.getByLabel("Column with the status").selectOption({label: column});
-  const isPrivate = await dialog.getByText(`${column} must become public first.`).isVisible();
+  const isPrivate = await dialog.getByText(`${column} must first stop being private.`).isVisible();
   await click(dialog, "Continue");
   if (isPrivate) {
-    await expect(dialog).toContainText("The private values of this column become public");
+    await expect(dialog).toContainText("The values of this column will never be private again");
     await expect(dialog).toContainText("Programs and SQL queries must use the name");
     await dialog.getByLabel("I have read this").check();
     await takePicture(page, "rights_public_status");

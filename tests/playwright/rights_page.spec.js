@@ -39,7 +39,7 @@ test("an admin makes a role, and sees what it means", async ({office, usualRegis
   await test.step("a new role is granted to the organisation", async () => {
     await setRights(office, "inspector", "Members", {sees: ["Name"], where: ["City", "Århus"]});
     await expect(main).toContainText("Sees Name if City is Århus");
-    await expect(main).toContainText("Public columns are no secret.");
+    await expect(main).toContainText("Rights hide only private columns.");
     expect(await node.cli("organisation", "show", "club")).toContain("inspector");
   });
 
@@ -116,9 +116,9 @@ test("an admin makes a role, and sees what it means", async ({office, usualRegis
     await expect(dialog).not.toContainText("could open any record");
     await dialog.getByLabel("Value", {exact: true}).selectOption("North");
     await limit.check();
-    await expect(dialog).toContainText("District must become public first.");
+    await expect(dialog).toContainText("District must first stop being private.");
     await takePicture(office, "rights_limit");
-    await click("Make District public");
+    await click("Make District not private");
     await expect(dialog).toContainText("Programs and SQL queries must use the name");
     await dialog.getByLabel("I have read this").check();
     await click("Change the type");
@@ -164,7 +164,7 @@ test("an admin makes a role, and sees what it means", async ({office, usualRegis
   await test.step("the page fits a phone", async () => {
     await openRights(office);
     await office.setViewportSize({width: 390, height: 1500});
-    const matrix = main.getByRole("region", {name: "Roles and tables"});
+    const matrix = main.getByRole("table", {name: "Roles and tables"});
     await expect.poll(() => matrix.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
     await takePicture(office, "rights_phone");
   });

@@ -22,7 +22,7 @@ import {applyChange, chooseType, finishConversion} from "./columns.js";
 import {goTo} from "./document_steps.js";
 import {addRetentionView, startErasure} from "./erasure_steps.js";
 import {signIn, test} from "./fixtures.js";
-import {expectCell, follow, openTable, takePicture, waitUntilSaved} from "./grid.js";
+import {expectCell, follow, openTable, showTable, takePicture, waitUntilSaved} from "./grid.js";
 import {confirmEntry, fillEntry, openEntry, searchReceipt} from "./inbox_steps.js";
 import {
   declareForm,
@@ -107,7 +107,7 @@ const STEPS = {
   async "a workbook of 15 sheets becomes a register"({office, node, main}) {
     await follow(office, "New register");
     await chooseWorkbook(office, `${node.folder}/Licensing.xlsx`, WORKBOOK);
-    await office.getByLabel("may be public permanently").check();
+    await office.getByLabel("will never be private").check();
     await click(main, "Create and import");
     await expect(main.getByText("The register is ready.")).toBeVisible();
     await expect(main.getByText("rows are saved.")).toHaveCount(15);
@@ -182,7 +182,7 @@ const STEPS = {
   async "its certificate is genuine"(story) {
     await openTable(story.office, "Licences");
     await story.main.locator("tr.record", {hasText: "L009"}).getByRole("checkbox").check();
-    await issueTicked(story.office, 1, "The last day, 1 Apr 2026, becomes public.");
+    await issueTicked(story.office, 1, "The last day, 1 Apr 2026, will not be private.");
     story.firstLink = await copyCertificateLink(story.office, "licences", "L009");
     await expectVerdict(story, story.firstLink, "Genuine", "1 Apr 2026");
   },
@@ -193,6 +193,7 @@ const STEPS = {
     await defineButton(office, "licences", {name: "Extend", ...steps});
     await saveButton(office);
     await goTo(office, "design/licensing");
+    await showTable(office, "Licences");
     await click(office, "Add a view: Licences");
     await office.getByLabel("Name of the view").fill("Renewals due");
     await office.getByLabel("Column", {exact: true}).selectOption("End");
@@ -220,7 +221,7 @@ const STEPS = {
     await expect(findChanges(office)).toHaveText([
       /L009.*Leyla Quist.*1 Apr 2025 → 1 Apr 2026.*1 Apr 2026 → 1 Apr 2027.*150\.00/,
     ]);
-    await expect(dialog).toContainText("The last day of each certificate becomes public.");
+    await expect(dialog).toContainText("The last day of each certificate is not private.");
     await takePicture(office, "button_preview");
     await confirmButton(office, "Renew");
     await expect(dialog).toContainText("Changed: 1 record. Certificates issued: 1");

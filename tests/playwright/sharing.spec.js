@@ -125,7 +125,7 @@ test.describe("an office from setup", () => {
     await test.step("the workbook becomes a register", async () => {
       await follow(office, "New register");
       await office.locator("input[type=file]").setInputFiles(`${node.folder}/Licensing.xlsx`);
-      await office.getByLabel("may be public permanently").check();
+      await office.getByLabel("will never be private").check();
       await click(office, "Create and import");
       await expect(office.getByText("The register is ready.")).toBeVisible();
     });
@@ -197,7 +197,7 @@ test.describe("an office from setup", () => {
         "service account",
       ]);
       await takePicture(office, "sharing_history");
-      await follow(office, "People and nodes");
+      await follow(office, "People and roles");
       await expect(main.locator("tr", {hasText: SHOP})).toContainText("service account");
     });
 

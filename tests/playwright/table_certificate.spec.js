@@ -51,7 +51,7 @@ test("a table gets a certificate, which follows later changes", async ({
   const dialog = office.getByRole("dialog");
   await office.locator("nav.side").getByRole("link", {name: "New register"}).click();
   await office.locator("input[type=file]").setInputFiles(`${node.folder}/Licensing.xlsx`);
-  await office.getByLabel("may be public permanently").check();
+  await office.getByLabel("will never be private").check();
   await click(office, "Create and import");
   await expect(office.getByText("The register is ready.")).toBeVisible();
   await renameInHolders(office, "Name", "Trader");
@@ -63,7 +63,7 @@ test("a table gets a certificate, which follows later changes", async ({
     await openCertificateDialog(office, "Licences");
     await expect(dialog.getByLabel("Title", {exact: true})).toHaveValue("Licence certificate");
     await expect(dialog).toContainText("any record can get a valid certificate");
-    await expect(dialog).toContainText("Make a private status public before");
+    await expect(dialog).toContainText("A condition cannot use a private column");
     await expect(dialog).toContainText("Its QR code opens a website.");
     await dialog
       .getByRole("group", {name: "Who issues"})

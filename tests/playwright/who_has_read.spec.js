@@ -28,7 +28,7 @@ test("the answer names each reader, and no other record", async ({office, usualR
     const paper = office.locator(".printout");
     await expect(paper).toBeVisible();
     await expect(paper).toContainText(
-      /no proof.*other nodes, copies in PostgreSQL and public columns.*M010/,
+      /no proof.*other nodes, copies in PostgreSQL and columns that are not private.*M010/,
     );
     await expect(paper).not.toContainText(/M0(?!10)|Århus/);
     await takePicture(office, "reads_on_paper");

@@ -30,7 +30,7 @@ std::string explain_missing_role(const Node& node, jose::Signer& wallet,
     if (std::ranges::find_first_of(allowed, roles) != allowed.end()) return {};
     const bool is_known = std::ranges::count(allowed, "publisher") > 0;
     return fmt::format(
-        "\nAn admin must {}give the role publisher to the wallet {}, under People and nodes "
+        "\nAn admin must {}give the role publisher to the wallet {}, under People and roles "
         "in the web application or with `jotchain roles`. Until then, pass "
         "--no-record.",
         is_known ? "" : "run `jotchain contract upgrade`, and then ",

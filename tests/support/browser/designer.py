@@ -10,8 +10,8 @@ from browser.office import Page
 GERMAN = {
     "New register": "Neues Register",
     "Adjust": "Anpassen",
-    "Public": "Öffentlich",
-    "These columns may be public permanently": "Diese Spalten dürfen dauerhaft öffentlich sein",
+    "Not private": "Nicht privat",
+    "These columns will never be private": "Diese Spalten werden nie privat sein",
     "Create and import": "Anlegen und importieren",
     "The register is ready.": "Das Register ist fertig.",
     "Change the register": "Register ändern",
@@ -46,13 +46,13 @@ def design_register(page: Page, workbook: pathlib.Path, public: Sequence[str]) -
     page.choose_file(workbook)
     adjust_all(page)
     for column in public:
-        page.click(f"{say(page, 'Public')}: {column}")
+        page.click(f"{say(page, 'Not private')}: {column}")
         page.see(column, ".sentences")
 
 
 def create_register(page: Page) -> None:
     """Confirms the design, and waits until its rows are imported.  The user must be the only admin."""
-    page.click(say(page, "These columns may be public permanently"))
+    page.click(say(page, "These columns will never be private"))
     page.click(say(page, "Create and import"))
     page.see(say(page, "The register is ready."))
 

@@ -61,9 +61,19 @@ def found_network(browser: Browser, tally: Tally, link: str, network: str, organ
     return page
 
 
+def show_next_step(admin: Page) -> None:
+    """Home has it, but a lone office finds it through Settings."""
+    admin.go("#settings")
+    admin.see("Appearance")
+    if "Further sites" in admin.text():
+        admin.click("Show how")
+    else:
+        admin.go("#home")
+
+
 def take_invitation(admin: Page) -> str:
-    """Returns the link that Home offers while the network has too few nodes."""
-    admin.go("#home")
+    """Returns the link that the page offers while the network has too few nodes."""
+    show_next_step(admin)
     admin.see("/#welcome/organisation/", ".survival")
     return admin.text(".survival .copy code")
 

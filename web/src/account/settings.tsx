@@ -2,7 +2,7 @@
 import {describeDuties, describeReading} from "../members/roles";
 import {waitUntil} from "../state/wait_until";
 import {notify, offlineSince} from "../state/events";
-import {isOutside, labelLanguage, me} from "../state/network";
+import {isLoneOffice, isOutside, labelLanguage, looksAfterNode, me} from "../state/network";
 import {client} from "../state/session";
 import {LANGUAGES, chooseLanguage, language, t} from "../texts";
 import "../texts/en/account";
@@ -63,6 +63,11 @@ const RememberedFile = () => <section>
   </div>
 </section>;
 
+const FurtherSites = () => <section>
+  <h2>{t.account.furtherSites}</h2>
+  <p>{t.account.furtherSitesAdvice} <a href="#network">{t.account.showSites}</a></p>
+</section>;
+
 export const SettingsPage = () => <>
   <Heading title={t.navigation.settings}/>
   <div class="settings">
@@ -77,5 +82,6 @@ export const SettingsPage = () => <>
       value={language.value} onChoose={switchLanguage}/>
     <Choice title={t.account.idle} options={Object.entries(t.account.idleTimes)}
       value={idleMinutes.value} onChoose={(chosen) => idleMinutes.value = chosen}/>
+    {isLoneOffice.value && looksAfterNode() && <FurtherSites/>}
   </div>
 </>;

@@ -7,6 +7,7 @@ import {FormulaHelp, insertTerm} from "../designer/formula_sheet";
 import {isSetUp, useUsable} from "../documents/office_records";
 import {Saving} from "../documents/saving";
 import {WORDINGS} from "../documents/store";
+import {describePermanence} from "../registers/audience";
 import {findCertificateKind} from "../state/certificates";
 import {listForButtons} from "../state/documents";
 import {singularOf} from "../state/labels";
@@ -104,7 +105,7 @@ function Form({table, all, base, first}: Props & {base?: SavedButton; first: Dra
       />
       <div onFocusIn={rememberField} onFocusOut={noteFormulas}>
         <Note kind="lock" title={words.isPublic}>
-          {words.isPublicAdvice}
+          {describePermanence()} {words.isPublicAdvice}
         </Note>
         <TextField label={words.name} value={name} onChange={setName} />
         <ConditionField

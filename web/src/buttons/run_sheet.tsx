@@ -9,6 +9,7 @@ import {ReaderFields, findObstacle} from "../forms/readers";
 import {Reason, ReasonField} from "../forms/reason";
 import {warnOfFormerReaders} from "../forms/revisions";
 import {listGivenSignOffs} from "../records/offers";
+import {describePermanence} from "../registers/audience";
 import {describeCollection, findContract} from "../state/descriptions";
 import {type ListedRows, openDocuments} from "../state/documents";
 import {describeError} from "../state/errors";
@@ -87,7 +88,7 @@ function Preview({job, plan, reason}: {job: Job; plan: FullPlan; reason: Reason}
       )}
       {planned.length + done.length > 0 && issuer?.statesEnd && (
         <Note kind="warn" title={t.certified.end.isPublic}>
-          {t.certified.end.whoSees}
+          {describePermanence()}
         </Note>
       )}
       {planned.length > 0 && <ReasonField reason={reason} />}

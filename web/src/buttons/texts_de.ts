@@ -11,7 +11,7 @@ const texts: ButtonTexts = {
       purpose:
         "Eine Schaltfläche erledigt Routinearbeit, etwa eine Verlängerung. Sie erscheint bei jedem Eintrag und für markierte Zeilen.",
       notSetUp: "Schaltflächen sind noch nicht eingerichtet",
-      setUpAdvice: "Ein Admin tut das einmal für das Netzwerk. Kein Register ändert sich dadurch.",
+      setUpAdvice: "Ein Admin tut das einmal. Kein Register ändert sich dadurch.",
       addContract: "Schaltflächen einrichten",
       needsProtocol:
         "Schaltflächen brauchen eine neuere Protokollversion. Stellen Sie erst das Netzwerk um.",
@@ -26,8 +26,7 @@ const texts: ButtonTexts = {
       leave: "Diese Schaltfläche ist nicht gespeichert. Seite verlassen?",
       conflict: "Jemand hat diese Schaltfläche inzwischen geändert.",
     },
-    isPublic:
-      "Alle Teilnehmenden können eine Schaltfläche mit jedem Text und jeder Zahl ihrer Formeln lesen, und ihr Verlauf bleibt dauerhaft.",
+    isPublic: "Eine Schaltfläche ist nicht privat, auch kein Text und keine Zahl ihrer Formeln.",
     isPublicAdvice:
       "Tippen Sie keine persönlichen Daten. Eine private Spalte kann nur eine private Spalte füllen.",
     name: "Name der Schaltfläche",
@@ -41,7 +40,7 @@ const texts: ButtonTexts = {
         "Die Bedingung dieser Schaltfläche verwendet eine Ansicht oder Spalte, die entfernt wurde oder für Sie verborgen ist. Sie läuft erst wieder, wenn die Bedingung bearbeitet ist.",
       dropLost: "Diesen Filter entfernen",
       isPrivate: (label) =>
-        `Alle Teilnehmenden können die Bedingung lesen, daher darf sie keinen privaten Wert von ${label} nennen. Sie kann prüfen, ob eine private Spalte leer ist oder welche Auswahl sie hat.`,
+        `Die Bedingung ist nicht privat, daher darf sie keinen privaten Wert von ${label} nennen. Sie kann prüfen, ob eine private Spalte leer ist oder welche Auswahl sie hat.`,
       unmet: "Er erfüllt die Bedingung der Schaltfläche nicht.",
       undecided:
         "Ob er die Bedingung erfüllt, ist unbekannt, weil ein Wert verborgen ist oder fehlt.",
@@ -76,7 +75,7 @@ const texts: ButtonTexts = {
     },
     refusals: {
       private_input:
-        "Diese Spalte ist öffentlich. Ihre Formel darf keine private Spalte verwenden.",
+        "Diese Spalte ist nicht privat. Ihre Formel darf keine private Spalte verwenden.",
       formula_type: "Das Ergebnis dieser Formel passt nicht zur Spalte.",
       formula_stale:
         "Diese Formel verwendet eine Spalte, die entfernt wurde oder jetzt einen anderen Typ hat. Schreiben Sie sie neu.",

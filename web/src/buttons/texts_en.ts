@@ -10,7 +10,7 @@ const texts = {
       purpose:
         "A button does routine work, such as a renewal. It appears on each record, and for ticked rows.",
       notSetUp: "Buttons are not set up yet",
-      setUpAdvice: "An admin does this once for the network. It changes no register.",
+      setUpAdvice: "An admin does this once. It changes no register.",
       addContract: "Set up buttons",
       needsProtocol: "Buttons need a newer protocol version. Upgrade the network first.",
       needsApproval: "Buttons are set up as soon as the other admins have approved.",
@@ -24,8 +24,7 @@ const texts = {
       leave: "This button is not saved. Leave the page?",
       conflict: "A colleague has changed this button meanwhile.",
     },
-    isPublic:
-      "Every participant can read a button, with each text and number in its formulas, and it cannot be erased.",
+    isPublic: "A button is not private, nor is any text or number in its formulas.",
     isPublicAdvice: "Type no personal data. A private column can fill only a private column.",
     name: "Name of the button",
     condition: {
@@ -38,7 +37,7 @@ const texts = {
         "The condition of this button uses a view or a column that was removed, or that is hidden from you. It does not run until its condition is edited.",
       dropLost: "Remove that filter",
       isPrivate: (label: string): string =>
-        `Every participant can read the condition, so it cannot name a private value of ${label}. It can test whether a private column is empty, or which choice it has.`,
+        `The condition is not private, so it cannot name a private value of ${label}. It can test whether a private column is empty, or which choice it has.`,
       unmet: "It does not meet the condition of the button.",
       undecided:
         "It is not known whether it meets the condition, because a value is hidden or missing.",
@@ -71,7 +70,7 @@ const texts = {
       noChange: "A button must set a column or add a linked record.",
     },
     refusals: {
-      private_input: "This column is public, so its formula cannot use a private column.",
+      private_input: "This column is not private, so its formula cannot use a private column.",
       formula_type: "The result of this formula does not suit the column.",
       formula_stale:
         "This formula uses a column that was removed, or that has another type now. Write it again.",

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {CertifiedContent} from "jotchain/types";
 import type {VNode} from "preact";
+import {describePermanence} from "../registers/audience";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {formatDateIn} from "../texts/locale_spelling";
@@ -19,7 +20,7 @@ export function EndNote({contents}: {contents: CertifiedContent[]}): VNode {
     <>
       {days.length > 0 && (
         <Note kind="warn" title={title}>
-          {words.whoSees}
+          {describePermanence()}
         </Note>
       )}
       {endless > 0 && <Note kind="warn" title={words.empty(formatNumber(endless))} />}

@@ -234,7 +234,6 @@ export function Access({roles, ticks, onChange, children}: Props): JSX.Element {
   return (
     <section>
       <h2>{t.designer.access}</h2>
-      {!isNewRole && <p class="under">{t.designer.everyoneReads}</p>}
       {children}
       <table class="grid access">
         <thead>

@@ -110,13 +110,13 @@ function Form({contract, source, hasFaults, onSent}: Props): JSX.Element {
     <>
       {onlyCorrects ? submit : isOld && <OldNote notices={notices} />}
       {onlyCorrects && next.summary}
-      <p class={onlyCorrects ? "under after" : "under"}>{t.column.inMenus}</p>
       {field}
       {names
-        .filter((name) => shown.includes(name) || isEdited(name))
+        .filter((name) => name === shown || isEdited(name))
         .map((name) => (
           <CollectionForm key={name} collection={describeCollection(name)} {...shared} />
         ))}
+      <p class="under">{t.column.inMenus}</p>
       <NewCollections collection={describeCollection(names[0])} {...shared} />
       {hasProtocol3() && <TimeZoneField contract={contract} {...shared} />}
       {!onlyCorrects && next.summary}

@@ -2,6 +2,7 @@
 // The form of each edit that adds a view, a check, a sign-off or a table to a register.
 import type {JSX} from "preact";
 import {useEffect, useRef} from "preact/hooks";
+import {describePermanence} from "../registers/audience";
 import {listWithPaths} from "../registers/paths";
 import {t} from "../texts";
 import {Button} from "../ui/basics";
@@ -120,7 +121,7 @@ const CollectionFields = (props: FieldsProps): JSX.Element => (
     </div>
     <Tick
       label={t.import.public}
-      advice={t.import.publicAdvice}
+      advice={describePermanence()}
       value={props.edit.public}
       onChange={(to) => props.change({public: to})}
     />

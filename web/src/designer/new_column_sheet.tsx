@@ -2,6 +2,8 @@
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {readTableRights} from "../members/table_rights";
+import {describePermanence} from "../registers/audience";
+import {isLoneOffice} from "../state/network";
 import {language, t} from "../texts";
 import {type ChangeBasis, ChangeSheet} from "./change_sheet";
 import {hasProtocol3, listNewestKinds, listReferenceTypes, nameType} from "./columns";
@@ -50,7 +52,7 @@ function StoredFields({edit, change}: EditProps): JSX.Element {
       )}
       <Tick
         label={t.import.public}
-        advice={t.import.publicAdvice}
+        advice={describePermanence()}
         value={edit.public}
         isFixed={PUBLIC_KINDS.has(kind)}
         onChange={(to) => change({public: to, value: ""})}
@@ -77,7 +79,7 @@ export function NewColumnSheet({basis}: {basis: ChangeBasis}): JSX.Element {
     ...(hasProtocol3() ? KINDS_OF_PROTOCOL_3 : []),
     ...listNewestKinds(),
     ...listReferenceTypes(collection),
-  ];
+  ].filter((kind) => kind !== "organisation" || !isLoneOffice.value);
   const isComplete =
     label.trim() &&
     edit.formula?.trim() !== "" &&

@@ -46,10 +46,9 @@ export type Choices = Omit<
 
 export type RowNote = ImportNote;
 export type Column = With<DesignColumn, "notes">;
-export type Sheet = Omit<
-  With<DesignSheet, "range" | "sample" | "odd_rows" | "number">,
-  "columns"
-> & {columns: Column[]};
+export type Sheet = Omit<With<DesignSheet, "range" | "sample" | "number">, "columns"> & {
+  columns: Column[];
+};
 export type Proposal = Omit<With<DesignProposal, "contracts">, "sheets"> & {sheets: Sheet[]};
 export type Grant = DesignGrant;
 

@@ -14,7 +14,9 @@ type Props = {contract: Register; edits: Edits; onChange: (edits: Edits) => void
 export function TimeZoneField({contract, edits, onChange}: Props): JSX.Element {
   const present = readTimeZone(contract.time_zone) ?? "";
   const zones = new Set([findOwnZone(), present, "UTC", ...Intl.supportedValuesOf("timeZone")]);
-  const options = [...zones].filter(Boolean).map((zone): Option => [zone, zone]);
+  const options = [...zones]
+    .filter(Boolean)
+    .map((zone): Option => [zone, zone.replaceAll("_", " ")]);
   const choose = (value: string): void =>
     onChange(
       withEdit(edits, VERB, value === present ? undefined : {verb: VERB, collection: "", value}),

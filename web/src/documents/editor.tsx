@@ -3,6 +3,7 @@
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {type Option, SelectField, TextField} from "../designer/controls";
+import {describePermanence} from "../registers/audience";
 import {linkTo} from "../state/router";
 import {t} from "../texts";
 import {Heading, NotFound, Note} from "../ui/basics";
@@ -52,7 +53,7 @@ export function Editor({table, id, wordings}: Props): VNode {
       </Heading>
       <div>
         <Note kind="lock" title={words.isPublic}>
-          {words.isPublicAdvice}
+          {describePermanence()} {words.isPublicAdvice}
         </Note>
         <TextField label={words.name} value={draft.name} onChange={change("name")} />
         <SelectField

@@ -7,7 +7,7 @@ const texts: DocumentTexts = {
       purpose:
         "Briefe, Bescheide und Rechnungen. Zum Drucken öffnen Sie einen Eintrag oder markieren Zeilen und wählen „Dokumente“.",
       notSetUp: "Dokumente sind noch nicht eingerichtet",
-      setUpAdvice: "Ein Admin tut das einmal für das Netzwerk. Kein Register ändert sich dadurch.",
+      setUpAdvice: "Ein Admin tut das einmal. Kein Register ändert sich dadurch.",
       addContract: "Dokumente einrichten",
       needsProtocol:
         "Dokumente brauchen eine neuere Protokollversion. Stellen Sie erst das Netzwerk um.",
@@ -26,7 +26,7 @@ const texts: DocumentTexts = {
     edit: "Bearbeiten",
     adopt: "Für meine Organisation kopieren",
     history: "Verlauf",
-    isPublic: "Alle Teilnehmenden können eine Vorlage lesen, und ihr Verlauf bleibt dauerhaft.",
+    isPublic: "Eine Vorlage ist nicht privat.",
     isPublicAdvice:
       "Tippen Sie keine persönlichen Daten. Fügen Sie ein Feld ein; sein Wert wird hier nicht gespeichert.",
     name: "Name der Vorlage",
@@ -47,7 +47,7 @@ const texts: DocumentTexts = {
     missingHere: "Bei diesem Eintrag fehlt:",
     setLogo: "Logo ändern",
     logo: "Logo",
-    logoHint: "Ein Bild bis 5 MB, das alle Teilnehmenden sehen können. Das Feld „Logo“ zeigt es.",
+    logoHint: "Ein Bild bis 5 MB, das nicht privat ist. Das Feld „Logo“ zeigt es.",
     badLogo: "Wählen Sie eine PNG-, JPEG- oder SVG-Datei mit höchstens 5 MB.",
     removeLogo: "Logo entfernen",
     needsName: (max) => `Geben Sie einen Namen mit bis zu ${max} Zeichen ein.`,

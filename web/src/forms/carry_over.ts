@@ -3,6 +3,7 @@
 // she must see before she saves: an entry has no place any more, or more people would read it.
 import {isRestricted} from "jotchain/schema";
 import type {LedgerFunction} from "jotchain/types";
+import {describePermanence} from "../registers/audience";
 import {columnOf} from "../registers/columns";
 import {isPrivate} from "../registers/properties";
 import {unlessOffline} from "../state/changes";
@@ -78,5 +79,7 @@ export function carryOver(from: Draft, to: Draft | undefined): string[] {
     const ofItems = from.parts.value.flatMap((item) => carryOver(item, to.addItem(item.initial)));
     if (ofItems.length > 0) return ofItems;
   }
-  return from.isPrivate && !to.isPrivate ? [words.notPrivate(to.label)] : [];
+  return from.isPrivate && !to.isPrivate
+    ? [`${words.notPrivate(to.label)} ${describePermanence()}`]
+    : [];
 }

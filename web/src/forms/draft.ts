@@ -100,6 +100,17 @@ export class Draft {
       (this.scope.verb !== "update" && this.initial !== undefined);
   }
 
+  get hasParts(): boolean {
+    return this.kind === "object" || this.kind === "array";
+  }
+
+  /** Whether saving adds a value to the ledger that nobody can erase. */
+  get hasPermanentEntry(): boolean {
+    if (this.isPrivate || !this.isAsked || this.#isLeftOut) return false;
+    if (this.hasParts) return this.parts.value.some((part) => part.hasPermanentEntry);
+    return this.scope.verb !== "update" || this.isEntered;
+  }
+
   get kind() {
     return this.attachment ? "file" : this.choices ? "choice" : this.schema.type ?? "object";
   }

@@ -5,6 +5,7 @@ import {isSealed} from "jotchain/disclosures";
 import type {ComponentChildren as Children} from "preact";
 import {useLayoutEffect, useState} from "preact/hooks";
 import {FileInput} from "../files/file_input";
+import {describePermanence} from "../registers/audience";
 import {findColumn, isComputed} from "../registers/columns";
 import {showFormula} from "../registers/derived";
 import {listMembers} from "../registers/members";
@@ -17,7 +18,7 @@ import {describeCollection, findContract, memberOf} from "../state/descriptions"
 import {t} from "../texts";
 import "../texts/en/register";
 import {asSentence, writeToday} from "../texts/format";
-import {Button, Icon} from "../ui/basics";
+import {Button} from "../ui/basics";
 import {type Control, Field} from "../ui/field";
 import type {Draft} from "./draft";
 import {RecordPicker, WalletPicker} from "./pickers";
@@ -30,10 +31,10 @@ type PartProps = {
   advice?: string;
 };
 
-const Marks = ({draft}: {draft: Draft}) => <>
-  {draft.mayBeEmpty && !draft.isHidden && <small>{t.forms.optional} </small>}
-  {draft.isPrivate && <small><Icon name="lock"/>{t.forms.private}</small>}
-</>;
+const Marks = ({draft}: {draft: Draft}) => <small>{[
+  !draft.mayBeEmpty && !draft.isCheckbox && t.forms.required,
+  !draft.isPrivate && !draft.hasParts && t.forms.notPrivate,
+].filter(Boolean).join(", ")}</small>;
 
 function hintOf(draft: Draft) {
   const {schema, kind, collection, limits, isHidden, scope, path} = draft;
@@ -139,7 +140,7 @@ export function Part({draft, label, isFixed, advice}: PartProps) {
       onChange={(event) => draft.text.value = String(event.currentTarget.checked)}/>
     {label} <Marks draft={draft}/><small>{hintOf(draft)}</small>
   </label>;
-  return <Field id={draft.id} label={label} marks={<Marks draft={draft}/>}
+  return <Field id={draft.id} label={label} marks={!isFixed && <Marks draft={draft}/>}
     hint={!isFixed && (advice ?? hintOf(draft))} error={draft.error.value}>
     {(control) => !draft.attachment ? <Input {...{draft, control, isFixed}}/>
       : <FileInput attachment={draft.attachment} control={control} label={label}
@@ -171,6 +172,6 @@ export function Fields({draft, fixed, record}: FieldsOptions & {draft: Draft}) {
     {top.choices ? <Part draft={top} label={top.label}/> : <Members draft={top} fixed={fixed}/>}
     {(draft.scope.verb === "create" || !!record) &&
       <ComputedMembers collection={draft.scope.name} record={record}/>}
-    {top.parts.value.length > 0 && <p class="hint">{t.forms.publicAdvice}</p>}
+    {top.hasPermanentEntry && <p class="hint">{describePermanence()}</p>}
   </div>;
 }

@@ -6,7 +6,7 @@ import {findArgument, isRestricted, listReaderSources} from "jotchain/schema";
 import type {LedgerFunction} from "jotchain/types";
 import {listArguments} from "../registers/schema";
 import {labelIn, scopeOf, scopeOfCollection} from "../registers/scope";
-import {hasRole, me, nameOrganisation, organisations, status} from "../state/network";
+import {hasRole, isLoneOffice, me, nameOrganisation, organisations, status} from "../state/network";
 import {isAccepted, needsAcceptance, setAccepted} from "../state/readers";
 import {valueReaders} from "../state/records";
 import {t} from "../texts";
@@ -82,7 +82,8 @@ function ReaderNote({called, further, draft}: CallProps & {further: string[]; dr
   const obstacle = findNodeObstacle(called, further);
   const own = me.value?.organisation;
   if (obstacle) return <Note kind="warn" title={obstacle} />;
-  if (!own || !listArguments(called.params).some((one) => one.isPrivate)) return null;
+  if (!own || isLoneOffice.value || !listArguments(called.params).some((one) => one.isPrivate))
+    return null;
   if (!isRestricted(called.params)) return <Note kind="lock" title={t.readers.common} />;
   const follows = listReaderSources(called.params).length > 0;
   const ids = new Set([
@@ -146,7 +147,9 @@ export function listFurtherReaders(stored: unknown): string[] {
 
 export function StoredReaders({stored}: {stored: unknown}) {
   const names = [...new Set(listStoredReaders(stored).flat())].map(showOrganisation);
-  return names.length > 0 ? <Note kind="lock" title={t.readers.stored(formatList(names))} /> : null;
+  return names.length > 0 && !isLoneOffice.value ? (
+    <Note kind="lock" title={t.readers.stored(formatList(names))} />
+  ) : null;
 }
 
 /** Without `chosen`, the user cannot add organisations. */

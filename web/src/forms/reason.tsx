@@ -3,6 +3,7 @@
 import {READERS, isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction, Schema} from "jotchain/types";
 import type {VNode} from "preact";
+import {describePermanence} from "../registers/audience";
 import {plainSchema} from "../registers/plain_schema";
 import {isPrivate, propertiesOf} from "../registers/properties";
 import {changesWithReason} from "../registers/rights";
@@ -99,11 +100,11 @@ export const ReasonField = ({reason: {draft, isClosed}}: {reason: Reason}): VNod
         draft={draft}
         label={draft.label}
         advice={
-          !draft.isPrivate
-            ? t.register.publicReason
-            : isClosed
+          draft.isPrivate
+            ? isClosed
               ? t.allowed.closedReason
-              : t.register.privateReason
+              : ""
+            : `${describePermanence()} ${t.register.publicReason}`
         }
       />
     </div>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-import {isOwnView, listOwnTables} from "../registers/own_tables";
+import {groupTables, isOwnView, listOwnTables, mayAddTo} from "../registers/own_tables";
 import {listViews} from "../state/collections";
 import {describeCollection, isDeclared, savedViews} from "../state/descriptions";
-import {collections, hasRole, looksAfterNode, me} from "../state/network";
+import {collections, hasRole, isLoneOffice, looksAfterNode, me} from "../state/network";
 import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";
 import {readsSomeRows} from "../state/rights";
@@ -28,19 +28,25 @@ function ViewCount({collection, view, own}: CountProps) {
   return <>{data.undecided === data.undecided_erased ? count : data.total > 0 && t.home.atLeast(count)}</>;
 }
 
-const Tables = ({counts, own}: {counts: Counts; own?: OwnSections}) => <section>
-  <h2>{t.home.tables}</h2>
-  <ul class="tables">{listOwnTables().map(({name, to, label, icon}) => <li key={name}>
-    <a href={linkTo(...to)}>
-      <Icon name={icon}/><b>{label}</b> <span>{readsSomeRows(name)
-        ? <ViewCount collection={name} own={own}/> : formatNumber(counts.get(name) ?? 0)}</span>
-    </a>
-    {listViews(name).filter((view) => isOwnView(name, view.name)).map((view) =>
-      <a class="view" key={view.name} href={linkTo(...view.to)}>
-        {view.label} <span><ViewCount collection={name} view={view.name} own={own}/></span>
-      </a>)}
-  </li>)}</ul>
-</section>;
+function Tables({counts, own}: {counts: Counts; own?: OwnSections}) {
+  const groups = groupTables(listOwnTables().filter(({name}) => counts.get(name) || mayAddTo(name)));
+  const list = (group?: string) => <ul class="tables">{groups.get(group)?.map(({name, to, label, icon}) =>
+    <li key={name}>
+      <a href={linkTo(...to)}>
+        <Icon name={icon}/><b>{label}</b> <span>{readsSomeRows(name)
+          ? <ViewCount collection={name} own={own}/> : formatNumber(counts.get(name) ?? 0)}</span>
+      </a>
+      {listViews(name).filter((view) => isOwnView(name, view.name)).map((view) =>
+        <a class="view" key={view.name} href={linkTo(...view.to)}>
+          {view.label} <span><ViewCount collection={name} view={view.name} own={own}/></span>
+        </a>)}
+    </li>)}</ul>;
+  return <section hidden={!groups.size}>
+    <h2>{t.home.tables}</h2>
+    {list()}
+    {[...groups.keys()].map((group) => group && <details key={group}><summary>{group}</summary>{list(group)}</details>)}
+  </section>;
+}
 
 function StartButtons() {
   const {Starts} = template.value;
@@ -86,11 +92,11 @@ export function HomePage() {
     <Loaded query={sizes}>{(counts) => <>
       {Attention &&
         <Attention key={!!template.value.useTasks} counts={counts} isQuiet={!!own?.sections.length}/>}
+      {looksAfterNode() && <Safety part="Problems"/>}
       {me.value && own?.sections}
       {hasRegister && isKnown && <Tables counts={counts} own={own}/>}
     </>}</Loaded>
-    {looksAfterNode() && <Safety part="Problems"/>}
     {isKnown && !own?.isAll && <Activity/>}
-    {looksAfterNode() && <Safety part="Upkeep"/>}
+    {looksAfterNode() && !isLoneOffice.value && <Safety part="Upkeep"/>}
   </>;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import {useState} from "preact/hooks";
 import {ReasonField} from "../forms/reason";
+import {describePermanence} from "../registers/audience";
 import {useLeaveWarning} from "../state/router";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
@@ -114,7 +115,7 @@ function PublicTexts({job}: {job: Job}) {
   if (texts.length === 0 || !job.rows.value.some(isChange)) return null;
   return <div class="public-texts after">
     <Note kind="warn" title={t.import.becomePublic}>
-      {t.import.publicAdvice}
+      {describePermanence()}
       {texts.map(({field, samples}) => <span key={field} class="line">
         <b><bdi>{job.source.findField(field)?.label ?? field}</bdi>:</b>{" "}
         {samples.map((one, at) => <>{at > 0 && " · "}<bdi>{one}</bdi></>)}

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {ComponentChildren as Children} from "preact";
+import {describePermanence} from "../registers/audience";
 import {t} from "../texts";
 import {Button, Note} from "../ui/basics";
 import {SourcePicture} from "./picture/source_picture";
@@ -80,7 +81,7 @@ function Columns({source}: {source: Source}) {
       <tbody>{columns.map((_, index) => <Column source={source} index={index}/>)}</tbody>
     </table>
     <p class="under after">
-      {t.import.publicAdvice} {format === "csv" && t.import.encoding(encoding)}
+      {describePermanence()} {format === "csv" && t.import.encoding(encoding)}
     </p>
   </>;
 }

@@ -3,9 +3,7 @@ import type {LedgerFunction} from "jotchain/types";
 import type {VNode} from "preact";
 import {useLayoutEffect, useRef, useState} from "preact/hooks";
 import {ReaderFields, findObstacle} from "../forms/readers";
-import {findFunction} from "../state/network";
 import {t} from "../texts";
-import {labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {downloadExample} from "./downloads";
 import {type ChosenFile, FileDrop} from "./file_drop";
@@ -13,52 +11,8 @@ import {leaveOutOverwriting} from "./overwriting";
 import {findUsualUpdate} from "./purpose";
 import {describeFailure} from "./remarks";
 import {Source} from "./source";
-import {type Placement, type TableTarget, countFitting, listOtherActions, listTables, placeByHeadings, placeInOrigin} from "./targets";
-
-type TargetProps = {target?: LedgerFunction; onTarget: (target?: LedgerFunction) => void};
-
-function labelFits(compared: Source[]): TableTarget[] {
-  const labels = new Map(listTables().map(({label, called}) => [called.name, label]));
-  return compared.map((one) => ({
-    called: one.target,
-    label: t.import.fit(labels.get(one.target.name) ?? "", countFitting(one), one.layout.value!.columns.length),
-  }));
-}
-
-type FieldProps = TargetProps & {noTarget: string; isDisabled: boolean; compared?: Source[]};
-
-function TargetField(props: FieldProps): VNode {
-  const {target, onTarget, compared = []} = props;
-  const tables = compared.length > 0 ? labelFits(compared) : listTables();
-  const others = listOtherActions(tables, target);
-  return (
-    <div class="field short">
-      <label for="import-function">{t.import.whereTo}</label>
-      <select
-        id="import-function"
-        value={target?.name ?? ""}
-        disabled={props.isDisabled}
-        onChange={({currentTarget}) => onTarget(findFunction(currentTarget.value))}
-      >
-        <option value="">{props.noTarget}</option>
-        {[...Map.groupBy(tables, ({group}) => group ?? t.import.tables)].map(([group, own]) => (
-          <optgroup label={group}>
-            {own.map(({label, called}) => (
-              <option value={called.name}>{label}</option>
-            ))}
-          </optgroup>
-        ))}
-        {others.length > 0 && (
-          <optgroup label={t.import.otherActions}>
-            {others.map(({name}) => (
-              <option value={name}>{labelOf(name)}</option>
-            ))}
-          </optgroup>
-        )}
-      </select>
-    </div>
-  );
-}
+import {TargetField, type TargetProps} from "./target_field";
+import {type Placement, placeByHeadings, placeInOrigin} from "./targets";
 
 export function FileStep(props: TargetProps & {onRead: (source: Source) => void}): VNode {
   const {target, onTarget, onRead} = props;

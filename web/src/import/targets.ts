@@ -4,10 +4,16 @@
 import type {LedgerFunction} from "jotchain/types";
 import {findObstacle} from "../forms/readers";
 import {findCreate, findUpdate} from "../forms/revisions";
-import {functionsUsing} from "../records/actions";
+import {findKeyArgument, functionsUsing} from "../records/actions";
+import {listMembers} from "../registers/members";
 import {createsRecord, findSubject, mayImport} from "../registers/schema";
 import {listCollections} from "../state/collections";
-import {describeAction, hasDividedUpdate, isDeclared} from "../state/descriptions";
+import {
+  describeAction,
+  describeCollection,
+  hasDividedUpdate,
+  isDeclared,
+} from "../state/descriptions";
 import {functions} from "../state/network";
 import type {ChosenFile} from "./file_drop";
 import {FILE_MIB_MAX} from "./preview";
@@ -31,11 +37,40 @@ export const listTables = (): TableTarget[] =>
     return called ? {label, called, group} : [];
   });
 
-/** `given` is offered even if only programs call it, because the address has named it. */
-export const listOtherActions = (tables: TableTarget[], given?: LedgerFunction): LedgerFunction[] =>
-  functions.value
-    .filter((one) => mayImport(one) || one.name === given?.name)
-    .filter((one) => tables.every(({called}) => called.name !== one.name));
+/**
+ * Returns the actions that can take the rows of a file for a table, with the usual one first.  A
+ * written action belongs to each table that it uses.  The empty name has those that use none.
+ */
+export function listActions(table: string): LedgerFunction[] {
+  const usual = findImport(table);
+  const own = functions.value.filter((one) => {
+    const {verb, collection} = describeAction(one.name) ?? {};
+    const tables = verb ? [collection] : listUsedTables(one);
+    return (tables.length > 0 ? tables.includes(table) : !table) && one !== usual && mayImport(one);
+  });
+  const place = (one: LedgerFunction): number => Number(!mayAddWith(one, table));
+  return [...(usual ? [usual] : []), ...own.toSorted((a, b) => place(a) - place(b))];
+}
+
+const listUsedTables = ({collections}: LedgerFunction): string[] =>
+  listCollections()
+    .map(({name}) => name)
+    .filter((name) => collections.includes(name));
+
+/** Such an action takes what the key of the table refers to, as Enrol takes a course. */
+function mayAddWith(called: LedgerFunction, table: string): boolean {
+  const targets = listMembers(table)
+    .filter(({name}) => describeCollection(table).key.includes(name))
+    .flatMap(({target}) => target ?? []);
+  return targets.length > 0 && targets.every((target) => findKeyArgument(called, target));
+}
+
+/** Returns the table under which an action is offered. */
+export function findTableOf(called: LedgerFunction): string {
+  const {verb, collection = ""} = describeAction(called.name) ?? {};
+  const used = verb ? [collection] : listUsedTables(called);
+  return used.find((table) => listActions(table)[0]?.name === called.name) ?? used.at(0) ?? "";
+}
 
 type Read = (source: Source) => Promise<void>;
 /** Without `source`, the user must choose.  `compared` has the best fit first. */

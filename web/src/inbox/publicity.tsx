@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says which values of a new record others will see.
 import type {VNode} from "preact";
+import {describePermanence} from "../registers/audience";
 import {listInputs} from "../registers/derived";
 import type {Member} from "../registers/members";
 import {listPathSteps} from "../registers/paths";
@@ -38,7 +39,7 @@ export function Publicity({filled}: {filled: Member[]}): VNode {
     <>
       {open.length > 0 && (
         <Note kind="warn" title={t.inbox.public(nameAll(open))}>
-          {t.inbox.publicEffect}
+          {describePermanence()}
         </Note>
       )}
       <Loaded query={published}>{({views}) => views.map(warnOf)}</Loaded>

@@ -24,14 +24,8 @@ import {
   listRoleGuards,
   saveForOrganisation,
 } from "./organisations";
-import {
-  RoleGroup,
-  isImportant,
-  isPowerful,
-  listReadingRoles,
-  listUsedRoles,
-  readChosenRoles,
-} from "./roles";
+import {RoleGroup, readChosenRoles} from "./role_fields";
+import {isImportant, isPowerful, listReadingRoles, listUsedRoles} from "./roles";
 import {
   ApplicantFacts,
   DecisionSheet,
@@ -182,6 +176,7 @@ export function CreateSheet({request}: RequestProps) {
       )}
       <GrantFields chosen={[]} />
       {node && <NodeRolesField />}
+      <Note kind="warn" title={t.organisations.effects.getsEarlier} />
     </DecisionSheet>
   );
 }

@@ -85,8 +85,8 @@ export function SharedLink({link, origin = nodeAddress, children}: LinkProps) {
 /** Invited people become staff, unless the organisation only serves service accounts. */
 export function findInvitingOrganisation(): string | undefined {
   const own = me.value?.organisation;
-  const isLoneOffice = organisations.value.size === 1 && !status.value.organisation;
-  return hasRole("admin") && (isLoneOffice || !isManager(own)) ? undefined : own;
+  const isOnlyForAccounts = organisations.value.size === 1 && !status.value.organisation;
+  return hasRole("admin") && (isOnlyForAccounts || !isManager(own)) ? undefined : own;
 }
 
 export const Invitation = ({origin}: {origin?: string}) =>

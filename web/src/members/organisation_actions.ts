@@ -106,7 +106,12 @@ export async function describeOrganisation(one: OrganisationAction): Promise<Act
         title: titles.create(showInvisible(one.name)),
         ...identity,
         lines: [idLine, {what: t.organisations.grants, after: listRoles(one.roles)}, ...lines],
-        effects: [t.members.effects.compare, effects.create, ...explainRoles(one.roles)],
+        effects: [
+          t.members.effects.compare,
+          effects.create,
+          effects.getsEarlier,
+          ...explainRoles(one.roles),
+        ],
       };
     }
     case "organisation.appoint": {

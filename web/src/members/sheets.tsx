@@ -14,10 +14,10 @@ import {Sheet, showDialog} from "../widgets/sheet";
 import {NameWarning, SharedLink, nameMember, neededApprovals} from "./common";
 import {Admission} from "./namesakes";
 import {useRecordChoice} from "./record_choice";
+import {RoleFields, readChosenRoles} from "./role_fields";
 import {
-  RoleFields, describeDuties, describeReading, isImportant, isPowerful, listGuardedRoles,
-  readChosenRoles,
-} from "./roles";
+  describeDuties, describeReading, isImportant, isPowerful, listGuardedRoles,
+  } from "./roles";
 import {SecondAdminNote} from "./second_admin";
 
 export type MemberProps = {member: Participant};
@@ -152,6 +152,6 @@ export function AdmitSheet({request, collection}: RequestProps) {
     isBlocked={record.isLoading}>
     <ApplicantFacts request={request}/>
     {record.field}
-    <RoleFields key={record.chosen?.collection} chosen={record.chosen?.roles ?? []}/>
+    <RoleFields key={record.chosen?.collection} chosen={record.chosen?.roles ?? []} isNewcomer/>
   </Sheet>;
 }

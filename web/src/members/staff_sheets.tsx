@@ -20,7 +20,8 @@ import {
   saveForOrganisation,
 } from "./organisations";
 import {useRecordChoice} from "./record_choice";
-import {RoleFields, isImportant, readChosenRoles} from "./roles";
+import {RoleFields, readChosenRoles} from "./role_fields";
+import {isImportant} from "./roles";
 import {
   ApplicantFacts,
   DecisionSheet,
@@ -32,16 +33,21 @@ import {
   saveForWallet,
 } from "./sheets";
 
-type FieldsProps = {organisation?: string; chosen: string[]; hasNetworkRoles?: boolean};
+type FieldsProps = {
+  organisation?: string;
+  chosen: string[];
+  hasNetworkRoles?: boolean;
+  isNewcomer?: boolean;
+};
 
 /** A manager can also take a role that is no longer granted. */
-function StaffRoleFields({organisation, chosen, hasNetworkRoles}: FieldsProps) {
+function StaffRoleFields({organisation, chosen, hasNetworkRoles, isNewcomer}: FieldsProps) {
   const ofManager = [...listStaffRoles(organisation), ...chosen].filter((one) => !isImportant(one));
   const offered = [
     ...(mayManage(organisation) ? new Set(ofManager.toSorted()) : []),
     ...(hasNetworkRoles ? NETWORK_ROLES : []),
   ];
-  return <RoleFields chosen={chosen} offered={offered} />;
+  return <RoleFields {...{chosen, offered, isNewcomer}} />;
 }
 
 export function AdmitStaffSheet({request, collection}: RequestProps) {
@@ -64,6 +70,7 @@ export function AdmitStaffSheet({request, collection}: RequestProps) {
         key={record.chosen?.collection}
         organisation={organisation}
         chosen={wanted.filter((role) => granted.includes(role))}
+        isNewcomer={!registered}
       />
     </Sheet>
   );

@@ -2,9 +2,10 @@
 // The pages for auditors and operators: #network, and #network/block/HEIGHT or ID.
 import type {SiteList} from "jotchain/api";
 import {useEffect} from "preact/hooks";
+import {Survival} from "../home/survival";
 import {JoinCommand} from "../members/add_server";
 import {notify} from "../state/events";
-import {me, status} from "../state/network";
+import {isLoneOffice, looksAfterNode, me, status} from "../state/network";
 import {useQuery} from "../state/query";
 import type {PageProps} from "../state/router";
 import {client, walletId} from "../state/session";
@@ -51,9 +52,11 @@ function Overview() {
   const traffic = <><Peers peers={node.peers}/><BlockList/><Torrents torrents={node.torrents}/></>;
   return <>
     <Heading title={t.navigation.network} under={t.network.audience}>
+      {isLoneOffice.value && <Button href="#organisations">{t.navigation.organisations}</Button>}
       <Button icon="plus" onClick={() => showDialog(<ConnectSheet/>)}>{t.network.connect}</Button>
     </Heading>
     <Advice node={node}/>
+    {isLoneOffice.value && looksAfterNode() && <Survival/>}
     {hasSites && <Sites list={sites}/>}
     <Figures node={node}/>
     {!hasSites && traffic}

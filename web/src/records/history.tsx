@@ -7,7 +7,7 @@ import {useState} from "preact/hooks";
 import {
   findLineage, joinColumns, listConverted, listStoredDefaults, withoutNumber,
 } from "../registers/columns";
-import {listMembers} from "../registers/members";
+import {isForPeople, isTechnical, listMembers} from "../registers/members";
 import {nameStepBetween} from "../registers/rights";
 import {isEmptyList} from "../registers/schema";
 import {type Titles, readTitles} from "../registers/titles";
@@ -86,10 +86,10 @@ export function compareVersions(collection: string, older: unknown, newer: unkno
 
 type EntryProps = {
   collection: string; version: Version<unknown>; older: unknown; privateNames: string[];
-  titles: Titles; children: Children;
+  titles: Titles; hasDetails: boolean; children: Children;
 };
 
-function Entry({collection, version, older, privateNames, titles, children}: EntryProps) {
+function Entry({collection, version, older, privateNames, titles, hasDetails, children}: EntryProps) {
   const {name, value, iat, height, actions = []} = version;
   const author = name ?? t.records.theNetwork;
   const differences = compareVersions(collection, older, value);
@@ -102,9 +102,11 @@ function Entry({collection, version, older, privateNames, titles, children}: Ent
   const isStep = actions.length === 1 && describeAction(actions[0].name)?.verb === "update" &&
     differences.length === 1 && memberOf(older, differences[0].name) !== undefined;
   const label = isStep && nameStepBetween(collection, older, value) || nameActions(version);
+  const shown = differences.filter(({member}) => hasDetails || (isForPeople(member) && !isTechnical(member)));
   const words = value === undefined ? t.records.deletedRecord
     : older === undefined ? t.records.added
-    : differences.length ? <DifferencesInWords {...{differences, titles}}/>
+    : shown.length ? <DifferencesInWords differences={shown} titles={titles}/>
+    : differences.length ? t.register.changedTechnical
     : isErasure ? t.register.erasedEarlier : t.records.savedAgain;
   return <li>
     <Avatar name={author}/>
@@ -116,8 +118,9 @@ function Entry({collection, version, older, privateNames, titles, children}: Ent
       <Reasons version={version}/>
       <p class="under">
         {actions.length > 0 && <><b class="action">{label}</b>{" · "}</>}
-        {formatTime(iat)}{" · "}
-        <a href={linkTo("network", "block", height)}>{t.records.block(formatNumber(height))}</a>
+        {formatTime(iat)}
+        {hasDetails && <>{" · "}
+          <a href={linkTo("network", "block", height)}>{t.records.block(formatNumber(height))}</a></>}
         {" "}<HeightBadge height={height}/>
       </p>
       {hasOldSecret && <p class="under">{t.records.oldValueUntil(deletionDay(iat))}</p>}
@@ -141,16 +144,22 @@ export function History({collection, id, offer}: HistoryProps) {
     const records = versions.map(({value}) => joinColumns(collection, value));
     return {versions, titles: await readTitles(listMembers(collection), records, {signal})};
   }, [id, count]);
+  const [hasDetails, setDetails] = useState(false);
   const privateNames = usePrivateMembers(collection);
   const years = describeCollection(collection).history_years;
   return <section>
-    <h2>{t.records.history}</h2>
+    <div class="between">
+      <h2>{t.records.history}</h2>
+      <button type="button" class="quiet unprinted" aria-pressed={hasDetails} onClick={() => setDetails(!hasDetails)}>
+        {t.register.details}
+      </button>
+    </div>
     {years !== undefined && hasPrivate(collection) &&
       <p class="under">{t.register.valuesStay(years)}</p>}
     <Loaded query={query}>{({versions, titles}) => <>
       <ol class="history">{versions.slice(0, count).map((version, index) =>
         <Entry key={`${version.height} ${version.transaction}`}
-          {...{collection, version, privateNames, titles}}
+          {...{collection, version, privateNames, titles, hasDetails}}
           older={versions[index + 1]?.value}>{index > 0 && offer?.(version)}</Entry>)}
       </ol>
       {versions.length > count &&

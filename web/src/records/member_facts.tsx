@@ -127,10 +127,10 @@ export function MemberFacts(props: Props): VNode {
   );
 }
 
-type ArrangedProps = Props & {tasks: Children; isBusy: boolean; children: Children};
+type ArrangedProps = Props & {isBusy: boolean; children: Children};
 
-/** The main members, the user's tasks, and then the rest.  Empty and technical ones are folded. */
-export function ArrangedFacts({tasks, isBusy, children, ...props}: ArrangedProps): VNode {
+/** The main members, and then the rest.  Empty and technical ones are folded. */
+export function ArrangedFacts({isBusy, children, ...props}: ArrangedProps): VNode {
   const all = listLines(props);
   const [showsFormulas, button] = useFormulas(all);
   const [isUnfolded, setUnfolded] = useState(false);
@@ -145,7 +145,6 @@ export function ArrangedFacts({tasks, isBusy, children, ...props}: ArrangedProps
           <Lines {...props} lines={main} showsFormulas={showsFormulas} />
         </section>
       )}
-      {tasks}
       <section aria-busy={isBusy}>
         <Lines {...props} lines={rest} showsFormulas={showsFormulas} />
         {all.some(isFolded) && (

@@ -53,7 +53,7 @@ import {
   useOffers,
 } from "./offers";
 import {ReadingNote} from "./reading_note";
-import {Referring, hasTasks} from "./linked/referring";
+import {Referring} from "./linked/referring";
 import {openRestore} from "./restore_sheet";
 import {LockNote, SignOffs} from "./sign_offs";
 
@@ -219,9 +219,6 @@ function Record(props: Props & Found): VNode {
   const links = listLinksTo(collection, listed).filter(
     ({member}) => !omitted.includes(member.scope.name),
   );
-  const showLinked = (some: typeof links): VNode => (
-    <Referring record={record} links={some} derived={props.derived} />
-  );
   const shows = (member: Member): boolean =>
     isOrdinary(member) && !omitted.some((name) => columnOf(collection, name) === member.name);
   const mayRestore = exists
@@ -287,17 +284,12 @@ function Record(props: Props & Found): VNode {
           </div>
         ) : (
           <div class="record-parts">
-            <ArrangedFacts
-              {...props}
-              shows={shows}
-              isBusy={!all}
-              tasks={showLinked(links.filter(hasTasks))}
-            >
+            <ArrangedFacts {...props} shows={shows} isBusy={!all}>
               <Unavailable offers={offers} record={record} />
             </ArrangedFacts>
             <SignOffs {...{record, members, value, titles, offers}} signatures={props.signatures} />
             {added.sections}
-            {showLinked(links.filter((link) => !hasTasks(link)))}
+            <Referring record={record} links={links} derived={props.derived} />
           </div>
         )}
         <aside>

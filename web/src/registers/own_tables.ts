@@ -14,6 +14,7 @@ import {functions, hasRole, mayCall, mayReadAny} from "../state/network";
 import {listOwnLinks} from "../state/own_views";
 import {rights} from "../state/rights";
 import {waitingViews} from "../state/waiting";
+import {t} from "../texts";
 import {propertiesOf, propertyOf, targetOf} from "./properties";
 
 /** Only actions write its rows, and each row is on the page of the record that begins its key. */
@@ -38,6 +39,16 @@ const isBesideDeclared = (table: string): boolean =>
     (one) => one.singular && one.contract === describeCollection(table).contract,
   );
 
+/** A written action may add to any table that it uses, unless it is about a record of that table. */
+export const mayAddTo = (table: string): boolean =>
+  functions.value.some(({name, collections}) => {
+    const {verb, collection} = describeAction(name) ?? {};
+    return (
+      (verb ? verb === "create" && collection === table : collections.includes(table)) &&
+      mayCall(name)
+    );
+  });
+
 const isUsable = (table: string): boolean =>
   hasRole("admin") ||
   mayReadAny(table) ||
@@ -54,6 +65,17 @@ const isOwn = (table: string): boolean =>
 export function listOwnTables(): ReturnType<typeof listCollections> {
   const own = listCollections().filter(({name}) => isOwn(name));
   return own.length > 0 ? own : listCollections();
+}
+
+const UNGROUPED_MAX = 20;
+
+/** The first links without a group stay in sight.  The others get a group of their own. */
+export function groupTables<T extends {group?: string}>(links: T[]): Map<string | undefined, T[]> {
+  let ungrouped = 0;
+  return Map.groupBy(
+    links,
+    ({group}) => group ?? (++ungrouped > UNGROUPED_MAX ? t.navigation.moreTables : undefined),
+  );
 }
 
 /** A view of what waits for one person or role is in the menu only while something waits. */

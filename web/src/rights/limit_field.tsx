@@ -5,6 +5,7 @@ import {type TypedColumn, canBePublicChoice, listColumns} from "../designer/colu
 import {Tick} from "../designer/controls";
 import {ConversionSheet} from "../designer/conversion/conversion_sheet";
 import {type TableRights, describeRights, selectRights} from "../members/table_rights";
+import {describePermanence} from "../registers/audience";
 import {findPathEnd} from "../registers/paths";
 import {describeCollection} from "../state/descriptions";
 import {t} from "../texts";
@@ -57,7 +58,8 @@ function Obstacle({table, value, onReturn}: Props): JSX.Element | null {
       title={t.rights.step.mustBePublic(label)}
       buttons={<Button onClick={convert}>{words.makePublic(label)}</Button>}
     >
-      {words.publicMeans} {column.kind !== "choice" && t.rights.step.needsChoices}
+      {words.publicMeans} {describePermanence()}{" "}
+      {column.kind !== "choice" && t.rights.step.needsChoices}
     </Note>
   );
 }

@@ -7,35 +7,38 @@ import {RetiredReaders} from "../designer/retiring/unused_roles";
 import {useTableChoice} from "../designer/table_choice";
 import {nameWithOrganisation} from "../members/common";
 import {listDeclaredTables} from "../members/table_rights";
+import {describePermanence} from "../registers/audience";
+import {isOfEditor} from "../state/editors";
 import {hasRole, me, members} from "../state/network";
 import {linkTo, navigate, route} from "../state/router";
 import {t} from "../texts";
 import {Button, Empty, Heading, NotFound, Note} from "../ui/basics";
 import {showDialog} from "../widgets/sheet";
 import {Acceptances} from "./acceptances";
-import {RightsMatrix} from "./matrix";
 import {listPeople} from "./people_sheet";
 import {PersonRights} from "./person";
 import {NewRoleSheet} from "./role_sheet";
+import {TableRoles} from "./table_roles";
 import {NodeWarning, PeopleWarnings} from "./warnings";
 
-const Overview = ({tables}: {tables: string[]}): JSX.Element => (
+const Overview = ({table}: {table: string}): JSX.Element => (
   <>
     {me.value && <Acceptances />}
     {me.value && <NodeWarning />}
     <PeopleWarnings people={listPeople()} />
     {!hasProtocol3() && <Note kind="lock" title={t.rights.needsVersion3} />}
-    <RightsMatrix names={tables} />
+    <TableRoles table={table} />
   </>
 );
 
 export function RightsPage(): JSX.Element {
   const words = t.rights;
-  const {shown, field} = useTableChoice(listDeclaredTables());
+  const tables = listDeclaredTables().filter((table) => !isOfEditor(table));
+  const {shown, field} = useTableChoice(tables);
   const wallet = me.value && route.value.at(1);
   const person = members.value.get(wallet ?? "");
   if (wallet && !person) return <NotFound />;
-  const hasTables = listDeclaredTables().length > 0;
+  const hasTables = tables.length > 0;
   const people = listPeople().map(({id}): Option => [id, nameWithOrganisation(id)]);
   return (
     <div class="rights">
@@ -59,12 +62,12 @@ export function RightsPage(): JSX.Element {
           )}
           {field}
           {person ? (
-            <PersonRights key={person.id} person={person} tables={shown} />
+            <PersonRights key={person.id} person={person} table={shown} />
           ) : (
-            <Overview tables={shown} />
+            <Overview table={shown} />
           )}
           <Note kind="lock" title={words.noSecret}>
-            {words.noSecretAdvice}
+            {describePermanence()} {words.noSecretAdvice}
           </Note>
         </>
       ) : (

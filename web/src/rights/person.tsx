@@ -101,13 +101,7 @@ function TableSection(props: Props): JSX.Element {
   );
 }
 
-export function PersonRights({
-  person,
-  tables,
-}: {
-  person: Participant;
-  tables: string[];
-}): JSX.Element {
+export function PersonRights({person, table}: Omit<Props, "answer">): JSX.Element {
   return (
     <div class="person-rights">
       <p class="under">
@@ -116,10 +110,9 @@ export function PersonRights({
       <PeopleWarnings people={[person]} />
       <Loaded query={useRightsOf(person.id)}>
         {({collections}) =>
-          tables.map((table) => {
-            const answer = collections[table];
-            return answer && <TableSection key={table} {...{person, table, answer}} />;
-          })
+          collections[table] && (
+            <TableSection key={table} {...{person, table}} answer={collections[table]} />
+          )
         }
       </Loaded>
     </div>

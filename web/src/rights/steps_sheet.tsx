@@ -12,6 +12,7 @@ import type {Edit} from "../designer/requests";
 import {toRoleName} from "../members/role_name";
 import {isPowerful, listUsedRoles} from "../members/roles";
 import {labelState, readTableRights} from "../members/table_rights";
+import {describePermanence} from "../registers/audience";
 import {findColumn, listReplaced} from "../registers/columns";
 import {describeCollection, textOf, textsOf} from "../state/descriptions";
 import {t} from "../texts";
@@ -226,7 +227,7 @@ export function StatusSheet({table}: {table: string}): JSX.Element {
         />
         {column.isPrivate && (
           <Note kind="warn" title={words.mustBePublic(column.label)}>
-            {words.publicMeans}
+            {words.publicMeans} {describePermanence()}
           </Note>
         )}
         {column.kind !== "choice" && <p class="under">{words.needsChoices}</p>}

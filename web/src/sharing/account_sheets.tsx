@@ -2,7 +2,7 @@
 // The dialogs of service accounts.  An API key lives only as long as the dialog that shows it.
 import {apiPath} from "jotchain/transport";
 import type {JSX} from "preact";
-import {RoleFields, readChosenRoles} from "../members/roles";
+import {RoleFields, readChosenRoles} from "../members/role_fields";
 import {listDeclaredTables} from "../members/table_rights";
 import {useLeaveWarning} from "../state/router";
 import {nodeAddress, walletId} from "../state/session";

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 import {effect, signal} from "@preact/signals";
 import {SearchButton} from "../home/search";
-import {handlesCertificates, isOwnView, listOwnTables} from "../registers/own_tables";
+import {groupTables, handlesCertificates, isOwnView, listOwnTables} from "../registers/own_tables";
 import {changes, hasLoneChanges} from "../state/change_list";
 import type {ChangeState} from "../state/changes";
 import {hasNotary, listCertificates, listCollections, listViews} from "../state/collections";
 import {describeAction, hasDeclaredRights} from "../state/descriptions";
 import {isOfEditor} from "../state/editors";
 import {
-  attention, functions, hasRole, isForMe, isManager, listUnanswered, looksAfterNode, mayCall,
-  maySeeReads, me, network, organisations, readableCollections,
+  attention, functions, hasRole, isForMe, isLoneOffice, isManager, listUnanswered, looksAfterNode,
+  mayCall, maySeeReads, me, network, organisations, readableCollections,
 } from "../state/network";
 import {listBrowserViews, listOwnLinks} from "../state/own_views";
 import {linkTo, route} from "../state/router";
@@ -94,8 +94,8 @@ function listToolEntries(): Entry[] {
   const {changes: proposed, join_requests: requests} = attention.value;
   const unconfirmed = listUnanswered(me.value?.organisation);
   const isAdmin = hasRole("admin");
-  const hasOrganisations =
-    organisations.value.size > 0 || (isAdmin && network.value.protocol_version > 1);
+  const hasOrganisations = unconfirmed.length > 0 || (!isLoneOffice.value &&
+    (organisations.value.size > 0 || (isAdmin && network.value.protocol_version > 1)));
   const callable = functions.value.filter(({name}) => mayCall(name) && !isOfEditor(name))
     .map(({name}) => describeAction(name));
   return [
@@ -114,7 +114,7 @@ function listToolEntries(): Entry[] {
     pageLink("approvals", "approve", proposed.filter((one) => one.can_approve).length),
     {...pageLink("rights", "lock"), isOwn: isAdmin},
     looksAfterNode() && [pageLink("service-accounts", "token"), pageLink("published", "view")],
-    pageLink("network", "network"),
+    !isLoneOffice.value && pageLink("network", "network"),
   ].flatMap((entry) => entry || []);
 }
 
@@ -122,7 +122,7 @@ export function Sidebar() {
   const [records, tools] = [listRecordEntries(), listToolEntries()];
   const isShown = ({isOwn, count}: Entry) => isOwn || count;
   const others = [...records, ...tools].filter((entry) => !isShown(entry));
-  const groups = Map.groupBy(records.filter(isShown), ({group}) => group);
+  const groups = groupTables(records.filter(isShown));
   return <nav class="side" aria-label={t.navigation.main} onClick={() => isMenuOpen.value = false}>
     <Brand/>
     <SearchButton label={t.common.search}/>

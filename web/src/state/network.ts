@@ -79,6 +79,13 @@ export const findOrganisation = (id?: string) => organisations.value.get(id ?? "
 export const nameOrganisation = (id: string) => findOrganisation(id)?.name ?? id;
 export const isManager = (organisation?: string, wallet = walletId.value ?? "") =>
   findOrganisation(organisation)?.managers.includes(wallet) ?? false;
+/** One server is the whole network, and no other site has asked to join.  The page then omits its words. */
+export const isLoneOffice = computed(() => !!welcome.value?.closed && !status.value?.connected_nodes &&
+  [...members.value.values()].every(({id, roles, revoked}) =>
+    revoked || id === status.value?.wallet || !roles.some((role) => role === "miner" || role === "witness")) &&
+  organisations.value.size < 2 &&
+  [...organisations.value.keys()].every((id) => admins.value.some((one) => isManager(id, one.id))) &&
+  !attention.value.join_requests.some(({post}) => post === "first_manager"));
 /** Whether the user can do something about backups, copies and nodes. */
 export const looksAfterNode = (): boolean => !!me.value &&
   (hasRole("admin") || isManager(me.value.organisation) || me.value.id === status.value?.wallet);

@@ -21,7 +21,7 @@ export type CollectionTraits = {
 };
 
 /** By the name of anything, of an action, of a role and of a collection. */
-export type TemplateWords = Record<"labels" | "did" | "roleHints" | "erasureWarnings", object>;
+export type TemplateWords = Record<"labels" | "did" | "erasureWarnings", object>;
 
 export type Template = {
   pages: Map<string, Page>;

@@ -109,9 +109,10 @@ const texts: Texts = {
     published: "Veröffentlichungen",
     work: "Arbeit",
     others: "Sonstige Seiten",
+    moreTables: "Weitere Tabellen",
     import: "Import",
-    functions: "Funktionen",
-    members: "Personen und Knoten",
+    functions: "Alle Aktionen",
+    members: "Personen und Rollen",
     organisations: "Organisationen",
     approvals: "Freigaben",
     network: "Netzwerk",
@@ -129,20 +130,20 @@ const texts: Texts = {
   },
 
   errors: {
-    noAnswer: "Der Knoten antwortet nicht.",
-    missingScript: "Diese Seite konnte nicht geladen werden. Laden Sie sie neu, wenn der Knoten " +
+    noAnswer: "Der Server antwortet nicht.",
+    missingScript: "Diese Seite konnte nicht geladen werden. Laden Sie sie neu, wenn der Server " +
       "wieder antwortet.",
     tooMuchWork: "Diese Änderung ist zu groß für einen Schritt. Ändern Sie weniger auf einmal, " +
       "oder fragen Sie einen Admin.",
-    busy: "Der Knoten ist ausgelastet. Versuchen Sie es gleich noch einmal.",
+    busy: "Der Server ist ausgelastet. Versuchen Sie es gleich noch einmal.",
     signedOut: "Sie sind nicht angemeldet.",
-    functionReplaced: "Diese Funktion hat eine neue Version. Öffnen Sie das Formular erneut.",
-    insecure: "Dieser Browser kann nur über https signieren. Fragen Sie den Betreiber des Knotens.",
+    functionReplaced: "Das Register hat sich geändert. Öffnen Sie das Formular erneut.",
+    insecure: "Dieser Browser kann nur über https signieren. Fragen Sie den Betreiber des Servers.",
     futureBlock: "Der letzte Block dieses Knotens liegt in der Zukunft. Er kann daher nichts " +
       "speichern. Bitten Sie die Person, die ihn betreibt, seine Uhr und seinen Status zu prüfen.",
     token_expired: "Das war zu lange unterwegs. Speichern Sie es noch einmal.",
     token_not_yet_valid: "Die Uhr dieses Computers geht vor. Stellen Sie sie richtig.",
-    unknown_action: "Das ist in diesem Netzwerk nicht mehr möglich.",
+    unknown_action: "Das ist nicht mehr möglich.",
     missing_role: "Dafür fehlt Ihnen die Rolle. Ein Admin kann sie Ihnen geben.",
     values_unerased: "Die Tabelle hat noch private Werte. Setzen Sie dort die Stilllegung fort.",
     stops_network: "Das Netzwerk bliebe stehen. Starten Sie zuerst die fehlenden Miner und Zeugen, " +
@@ -152,7 +153,7 @@ const texts: Texts = {
 
   states: {
     waiting: "Wartet",
-    saved: "Gespeichert, noch nicht endgültig",
+    saved: "Wird gespeichert …",
     alone: "Gespeichert, noch ohne Kopie",
     final: "Gespeichert",
     refused: "Abgelehnt",
@@ -162,19 +163,19 @@ const texts: Texts = {
     title: "Ihre Änderungen",
     allFinal: "Alle Änderungen sind gespeichert",
     none: "Sie haben noch nichts geändert",
-    kept: "In diesem Tab aufbewahrt. Es wird gesendet, sobald der Knoten antwortet.",
-    again: "Das Netzwerk nimmt das erneut auf. Sie müssen nichts tun.",
+    kept: "In diesem Tab aufbewahrt. Es wird gesendet, sobald der Server antwortet.",
+    again: "Das wird erneut gespeichert. Sie müssen nichts tun.",
     slow: "Das ist noch nicht endgültig. Die Seite Netzwerk nennt den Grund.",
     proposed: "Es gilt, sobald genug Admins es freigegeben haben.",
     inTerminal: "Bestätigen Sie es im Terminal.",
-    offline: (time) => `Der Knoten antwortet seit ${time} nicht.`,
+    offline: (time) => `Der Server antwortet seit ${time} nicht.`,
     offlineAdvice: "Was Sie speichern, bleibt in diesem Tab und wird später gesendet.",
     unsent: "Einige Änderungen sind nicht gesendet. Melden Sie sich dazu wieder an.",
     cannotSave: "Zurzeit kann nichts gespeichert werden.",
     noMiner: (names) => `Kein Knoten, der Änderungen schreibt, ist erreichbar: ${names}. ` +
       "Sagen Sie es der Person, die ihn betreibt. Ihre Änderungen warten.",
-    disk: "Die Festplatte dieses Knotens ist voll. Sagen Sie es der Person, die ihn betreibt.",
-    clock: "Die Uhr dieses Knotens scheint falsch zu gehen. Sagen Sie es der Person, die ihn " +
+    disk: "Die Festplatte des Servers ist voll. Sagen Sie es der Person, die ihn betreibt.",
+    clock: "Die Uhr des Servers scheint falsch zu gehen. Sagen Sie es der Person, die ihn " +
       "betreibt.",
   },
 
@@ -207,7 +208,7 @@ const texts: Texts = {
     slash: "Neben Strg K öffnet auch die Taste / diese Suche",
     results: "Treffer",
     pages: "Seiten",
-    visitorAdvice: "Sie können lesen, was öffentlich ist.",
+    visitorAdvice: "Sie können lesen, was nicht privat ist.",
     tables: "Tabellen",
     attention: "Zu erledigen",
     waiting: (count, written) =>
@@ -222,7 +223,7 @@ const texts: Texts = {
     requests: (count: number) =>
       `${count} ${count === 1 ? "Person möchte" : "Personen möchten"} beitreten`,
     answer: "Antworten",
-    noRegister: "Dieses Netzwerk hat noch kein Register",
+    noRegister: "Es gibt noch kein Register",
     design: "Mit einer Tabelle beginnen",
     designAdvice: "Aus jedem Blatt wird eine Tabelle mit Formularen. Die Zeilen werden importiert.",
     askForRegister: (admins) => `Ein Admin kann eines aus einer Tabelle anlegen: ${admins}.`,
@@ -241,9 +242,9 @@ const texts: Texts = {
     andMore: (count: number) =>
       `und ${count} weitere ${count === 1 ? "Änderung" : "Änderungen"} gespeichert`,
     did: {
-      register_wallet: "hat einen Teilnehmer aufgenommen",
+      register_wallet: "hat eine Person aufgenommen",
       register_function: "hat eine Funktion registriert",
-      set_roles: "hat die Rollen eines Teilnehmers geändert",
+      set_roles: "hat die Rollen einer Person geändert",
       propose_change: "hat einen Vorschlag gemacht",
       approve_change: "hat einem Vorschlag zugestimmt",
     },

@@ -3,7 +3,7 @@
 import type {ComponentChildren as Children} from "preact";
 import {findChange} from "../state/change_list";
 import type {ChangeState} from "../state/changes";
-import {admins, finalHeight, nameOrganisation, status} from "../state/network";
+import {admins, finalHeight, isLoneOffice, nameOrganisation, status} from "../state/network";
 import {t} from "../texts";
 import {formatList, formatNumber, showDirections} from "../texts/format";
 
@@ -24,7 +24,7 @@ export function RecordBadge(props: {collection: string; id: string; height?: num
 }
 
 /** Follows the name of a member.  A name cannot imitate its shape. */
-export const Affiliation = ({id}: {id?: string}) => !id ? null
+export const Affiliation = ({id}: {id?: string}) => !id || isLoneOffice.value ? null
   : <> <bdi class="pill affiliation" title={id}>{showDirections(nameOrganisation(id))}</bdi></>;
 
 export const listAdmins = () => formatList(admins.value.map(({name}) => name), "disjunction");

@@ -35,7 +35,7 @@ export const makeCommon = (one: string, many: string): CommonTexts => ({
   noIssuer: "Der Name fehlt.",
   keepAddress: `Ausgestellte ${many} behalten die alte Adresse. Leiten Sie sie weiter.`,
   howToPublish:
-    "Dieser Befehl schreibt die Website. Führen Sie ihn nach jeder Änderung beim Knoten aus.",
+    "Dieser Befehl schreibt die Website. Führen Sie ihn nach jeder Änderung am Server aus.",
   publishedAt: (time: string) => `Letzte Aktualisierung der Website: ${time}.`,
   unpublished: "Noch nicht veröffentlicht",
   unmarked: "Rücknahme noch nicht veröffentlicht",
@@ -128,9 +128,8 @@ const texts: CertifiedTexts = {
     validUntil: "Gültig bis",
     counted: "Zählt",
     end: {
-      isPublic: "Der letzte Tag jedes Zertifikats wird öffentlich.",
-      oneIsPublic: (day) => `Der letzte Tag, ${day}, wird öffentlich.`,
-      whoSees: "Alle Teilnehmer können ihn dauerhaft lesen, und keine Löschung entfernt ihn.",
+      isPublic: "Der letzte Tag jedes Zertifikats ist nicht privat.",
+      oneIsPublic: (day) => `Der letzte Tag, ${day}, bleibt nicht privat.`,
       lacks:
         "Der letzte Tag fehlt. Für ein Zertifikat, das nie abläuft, wählen Sie „Zertifikate ausstellen“.",
       empty: (count) =>
@@ -166,8 +165,7 @@ const texts: CertifiedTexts = {
       title: "Titel",
       usualTitle: (record) => `Zertifikat für ${record}`,
       columns: "Was es zeigt",
-      columnsHint:
-        "Wer seinen QR-Code hat, sieht diese Spalten in der Reihenfolge Ihrer Auswahl. Nur sein letzter Tag darf eine abgeleitete Spalte sein.",
+      columnsHint: "Wer seinen QR-Code hat, sieht diese Spalten in der Reihenfolge Ihrer Auswahl.",
       privateColumn: (label) => `${label} (privat)`,
       validity: "Wann es gilt",
       signOff:
@@ -175,7 +173,7 @@ const texts: CertifiedTexts = {
       anyRecord:
         "Ohne Bedingung kann jeder Eintrag ein gültiges Zertifikat bekommen, auch ein abgelehnter.",
       onlyPublic:
-        "Bedingungen brauchen öffentliche Spalten. Machen Sie einen privaten Status öffentlich, bevor Sie ihn hier verwenden: Wählen Sie im Menü seiner Spalte „Typ ändern“ und dann eine öffentliche Auswahl.",
+        "Eine Bedingung kann keine private Spalte verwenden. Das ändern Sie in deren Menü mit „Typ ändern“.",
       until: "Letzter Tag",
       chooseEnd: "Bitte wählen…",
       endAdvice: "Ohne letzten Tag bleibt ein Zertifikat echt, auch wenn sein Eintrag geendet hat.",
@@ -188,8 +186,7 @@ const texts: CertifiedTexts = {
       nobodyIssues: "Niemand hat eine Rolle zum Ausstellen.",
       readers:
         "Wer eines ausstellt oder druckt, muss die Zertifikate und alle privaten Spalten der gezeigten Tabellen lesen dürfen.",
-      nodeReads: "Dieser Knoten kann die Werte lesen.",
-      nodeLacks: (tables) => `Dieser Knoten kann die privaten Werte von ${tables} nicht lesen.`,
+      nodeLacks: (tables) => `Der Server kann die privaten Werte von ${tables} nicht lesen.`,
       openFiles: (columns) =>
         `Ein Eintrag mit einer Datei in ${columns} bekommt kein Zertifikat, weil sie nicht privat ist.`,
     },

@@ -31,7 +31,7 @@ export const common = {
   issuer: "Name of the issuer",
   noIssuer: "The name is missing.",
   keepAddress: "Issued certificates keep the old address, so it must redirect to the new one.",
-  howToPublish: "This command writes the website. Run it beside the node after each change.",
+  howToPublish: "This command writes the website. Run it on the server after each change.",
   publishedAt: (time: string) => `Last update of the website: ${time}.`,
   unpublished: "Not published yet",
   unmarked: "Withdrawal not published yet",
@@ -121,9 +121,8 @@ const texts = {
     validUntil: "Valid until",
     counted: "Counts",
     end: {
-      isPublic: "The last day of each certificate becomes public.",
-      oneIsPublic: (day: string) => `The last day, ${day}, becomes public.`,
-      whoSees: "All participants can read it permanently, and no erasure removes it.",
+      isPublic: "The last day of each certificate is not private.",
+      oneIsPublic: (day: string) => `The last day, ${day}, will not be private.`,
       lacks:
         "It has no last day. For a certificate that never expires, choose “Issue certificates”.",
       empty: (count: string) =>
@@ -159,15 +158,14 @@ const texts = {
       title: "Title",
       usualTitle: (record: string) => `${record} certificate`,
       columns: "What it shows",
-      columnsHint:
-        "Anyone who has its QR code sees these columns, in the order of your ticks. Only its last day can be a derived column.",
+      columnsHint: "Anyone who has its QR code sees these columns, in the order of your ticks.",
       privateColumn: (label: string) => `${label} (private)`,
       validity: "When it is valid",
       signOff:
         "A condition can require a sign-off. A record that was signed before this change may have to be signed again.",
       anyRecord: "Without a condition, any record can get a valid certificate, even a refused one.",
       onlyPublic:
-        "A condition needs public columns. Make a private status public before you use it here: choose “Change the type” in the menu of its column, and make it a public choice.",
+        "A condition cannot use a private column. “Change the type” in its menu can end its privacy.",
       until: "Last day",
       chooseEnd: "Choose…",
       endAdvice: "Without a last day, a certificate stays genuine after its record has ended.",
@@ -180,8 +178,7 @@ const texts = {
       nobodyIssues: "Nobody has a role that issues.",
       readers:
         "To issue or print one, a person must read the certificates, and all private columns of the tables that they show.",
-      nodeReads: "This node can read the values.",
-      nodeLacks: (tables: string) => `This node cannot read the private values of ${tables}.`,
+      nodeLacks: (tables: string) => `The server cannot read the private values of ${tables}.`,
       openFiles: (columns: string) =>
         `A record with a file in ${columns} gets no certificate, because that file is not private.`,
     },
@@ -197,7 +194,7 @@ const texts = {
       outdated: (count: string) => `Certificates that are out of date: ${count}`,
       toReplace: "Some certificates are to be replaced",
       unpublished: "The website for certificates lacks a change",
-      runSite: "It gives the old verdict until the operator runs “jotchain site”.",
+      runSite: "It gives the old verdict until “jotchain site” runs on the server.",
     },
     cannotIssue: "This certificate cannot be issued.",
   },

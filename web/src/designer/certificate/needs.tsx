@@ -40,20 +40,17 @@ export function Needs({edit}: {edit: Edit}): JSX.Element {
     );
   return (
     <section>
-      <h2>{words.needs}</h2>
-      {!findCertificateKind(edit.collection) && <p>{words.site}</p>}
-      <Note
-        kind={issuers.length > 0 ? "good" : "warn"}
-        title={issuers.length > 0 ? words.canIssue(formatList(issuers)) : words.nobodyIssues}
-      >
-        {words.readers}
-      </Note>
-      <Note
-        kind={unread.length > 0 ? "warn" : "good"}
-        title={
-          unread.length > 0 ? words.nodeLacks(formatList(unread.map(labelOf))) : words.nodeReads
-        }
-      />
+      <details>
+        <summary>{words.needs}</summary>
+        {!findCertificateKind(edit.collection) && <p>{words.site}</p>}
+        <p>
+          {issuers.length > 0 && words.canIssue(formatList(issuers))} {words.readers}
+        </p>
+      </details>
+      {issuers.length === 0 && <Note kind="warn" title={words.nobodyIssues} />}
+      {unread.length > 0 && (
+        <Note kind="warn" title={words.nodeLacks(formatList(unread.map(labelOf)))} />
+      )}
       {welcome.value?.closed && openFiles.length > 0 && (
         <Note kind="warn" title={words.openFiles(formatList(openFiles.map(({label}) => label)))} />
       )}

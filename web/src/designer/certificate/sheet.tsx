@@ -3,9 +3,10 @@
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {loadCertifiedTexts} from "../../certificates/texts";
-import {describeDuties, isPowerful, listUsedRoles} from "../../members/roles";
+import {describeDuties, isForWork, listUsedRoles} from "../../members/roles";
 import {readTableRights} from "../../members/table_rights";
 import {reportFailure} from "../../records/failure";
+import {describePermanence} from "../../registers/audience";
 import {isReplaced} from "../../registers/columns";
 import {isSignOff} from "../../registers/members";
 import {listWithPaths} from "../../registers/paths";
@@ -103,7 +104,7 @@ function EndField({edit: {collection, member}, change}: EditProps): JSX.Element 
         {!chosen && <p class="under">{words.endAdvice}</p>}
         {(chosen?.isPrivate || chosen?.isDerived) && (
           <Note kind="warn" title={end.isPublic}>
-            {end.whoSees} {words.followsEnd}
+            {describePermanence()} {words.followsEnd}
           </Note>
         )}
       </div>
@@ -148,7 +149,9 @@ function CertificateSheet({basis}: {basis: ChangeBasis}): JSX.Element {
       name,
       isPrivate ? words.privateColumn(label) : label,
     ]);
-  const offered = listUsedRoles().filter((role) => !isPowerful(role) || role === "admin");
+  const offered = listUsedRoles().filter(
+    (role) => roles.includes(role) || role === "admin" || isForWork(role),
+  );
   const isReady =
     JSON.stringify(edit) !== JSON.stringify(first) &&
     !!value.trim() &&

@@ -2,6 +2,7 @@
 // What the first step of a change of type asks and says about new numbers and public values.
 import type {JSX} from "preact";
 import {Examples} from "../../import/questions";
+import {describePermanence} from "../../registers/audience";
 import {showValue} from "../../registers/titles";
 import {t} from "../../texts";
 import {formatNumber} from "../../texts/format";
@@ -59,7 +60,7 @@ export function PublicWarning({
     .map((text) => text.slice(0, SAMPLE_CHARACTERS_MAX));
   return (
     <Note kind="bad" title={words.becomesPublic}>
-      {words.whoReads}
+      {describePermanence()} {words.whoReads}
       {samples.length > 0 && (
         <>
           <br />

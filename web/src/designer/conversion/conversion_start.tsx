@@ -3,6 +3,7 @@
 import type {Register} from "jotchain/api";
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
+import {describePermanence} from "../../registers/audience";
 import {propertyOf} from "../../registers/properties";
 import {type Description, describeCollection, findTable} from "../../state/descriptions";
 import {useQuery} from "../../state/query";
@@ -165,7 +166,7 @@ function Plan({contract, conversion, survey, onSent, first}: Props & {first: Edi
         )}
         <Tick
           label={t.import.public}
-          advice={t.import.publicAdvice}
+          advice={describePermanence()}
           value={edit.public}
           isFixed={PUBLIC_TYPES.has(edit.type!) || keepsType}
           onChange={(to) => change({public: to})}

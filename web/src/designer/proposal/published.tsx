@@ -2,6 +2,7 @@
 // What becomes public.  The user must confirm it if it includes anything from the cells.
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
+import {describePermanence} from "../../registers/audience";
 import {t} from "../../texts";
 import {Tick} from "../controls";
 import type {Proposal, Sheet} from "../requests";
@@ -42,7 +43,9 @@ export function usePublished({order, sheets}: Proposal): {
   const section = (
     <section class="published-columns">
       <h2>{designer.whatIsPublic}</h2>
-      <p class="under">{designer.publicAdvice}</p>
+      <p class="under">
+        {describePermanence()} {designer.publicAdvice}
+      </p>
       <Lines lines={columns} />
       {lists.length > 0 && (
         <>

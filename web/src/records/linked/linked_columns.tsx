@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The columns of the rows that refer to a record.
+import {isSealed} from "jotchain/disclosures";
 import {type Member, isMain, isSignOff, isTechnical} from "../../registers/members";
 import {listTitleMembers, makeTitleWithout} from "../../registers/titles";
 import {memberOf} from "../../state/descriptions";
@@ -18,6 +19,9 @@ function isEmptyIn(rows: TitledRow[], member: Member): boolean {
   );
 }
 
+const isHiddenIn = (rows: TitledRow[], {name, isDerived}: Member): boolean =>
+  !isDerived && rows.every(({value}) => isSealed(memberOf(value, name)));
+
 const makeTitleColumn = ({name, scope}: Member): TableColumn => ({
   title: singularOf(scope.name),
   cell: (row: TitledRow) => (
@@ -28,7 +32,7 @@ const makeTitleColumn = ({name, scope}: Member): TableColumn => ({
 });
 
 /**
- * Leaves out the empty columns, and puts the title in place of a technical key.  If the table has
+ * Leaves out the empty and the hidden columns, and puts the title in place of a technical key.  If the table has
  * main columns, a phone shows only those.
  */
 export function reduceColumns(
@@ -39,7 +43,8 @@ export function reduceColumns(
   const isTitled = !!first.member && isTechnical(first.member);
   const inTitle = isTitled ? listTitleMembers(reference.scope.name).map(({name}) => name) : [];
   const kept = others.filter(
-    ({member}) => !isEmptyIn(rows, member!) && !inTitle.includes(member!.name),
+    ({member}) =>
+      !isEmptyIn(rows, member!) && !isHiddenIn(rows, member!) && !inTitle.includes(member!.name),
   );
   const hasMain = kept.some(({member}) => isMain(member!));
   return [

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The records that refer to a record, for its page.
-import type {RecordName} from "jotchain/types";
+import type {LedgerFunction, RecordName} from "jotchain/types";
 import type {VNode} from "preact";
+import {useLayoutEffect, useState} from "preact/hooks";
 import {openCall} from "../../forms/call";
 import {makeCellDraft} from "../../forms/cells";
 import {useKeptTitles} from "../../registers/kept_titles";
@@ -14,12 +15,12 @@ import {FIRST_VIEW, setView} from "../../state/list_views";
 import {mayCall} from "../../state/network";
 import {useQuery} from "../../state/query";
 import {listRecords} from "../../state/records";
-import {readsSomeRows} from "../../state/rights";
 import {linkTo, navigate} from "../../state/router";
 import {t} from "../../texts";
 import "../../texts/en/register";
 import {formatNumber, labelOf} from "../../texts/format";
 import {Button} from "../../ui/basics";
+import {Menu} from "../../ui/menu";
 import {Loaded} from "../../widgets/loaded";
 import {listAdding} from "../actions";
 import {addBars, addUp, findBarTotal, findComparedColumn} from "./bars";
@@ -38,7 +39,7 @@ type Props = {record: RecordName; links: Link[]; derived: unknown};
 type ListProps = Link & {id: string};
 
 /** Whether the user's roles allow an action on these rows. */
-export const hasTasks = ({member}: Link): boolean =>
+const hasTasks = ({member}: Link): boolean =>
   listLinkedOffers(member.target!, member.scope.name).length > 0;
 
 /** Returns an object that has only the key, at this path. */
@@ -48,20 +49,35 @@ function fillIn(members: Member[], [name, ...rest]: string[], id: string): objec
   return {[name]: member.isList ? [value] : value};
 }
 
-function AddButton({members, member, id}: ListProps): VNode | null {
+function findAdding({member}: Link): LedgerFunction | undefined {
   const create = listAdding(member.scope.name).find((one) => describeAction(one.name)?.verb);
-  if (!create || !mayCall(create.name)) return null;
   // The new record would not be in this list if only an action can set the reference.
-  if (!makeCellDraft(create, member.path[0])) return null;
-  const record = fillIn(members, member.path, id);
+  return create && mayCall(create.name) && makeCellDraft(create, member.path[0])
+    ? create
+    : undefined;
+}
+
+/** Names the column if the table has several that refer to the same table. */
+const nameReference = ({members, member}: Link): string =>
+  withInnerReferences(members).filter(({target}) => target === member.target).length > 1
+    ? ` (${member.label})`
+    : "";
+
+function AddButton({isInMenu, ...link}: ListProps & {isInMenu?: boolean}): VNode | null {
+  const create = findAdding(link);
+  if (!create) return null;
+  const record = fillIn(link.members, link.member.path, link.id);
   return (
     <Button icon="plus" onClick={() => openCall(create.name, {record})}>
       {labelOf(create.name)}
+      {isInMenu && nameReference(link)}
     </Button>
   );
 }
 
-function ReferringList({members, member, id, derived}: ListProps & {derived: unknown}): VNode {
+type SectionProps = ListProps & {derived: unknown; onCount: (count: number) => void};
+
+function ReferringList({members, member, id, derived, onCount}: SectionProps): VNode | null {
   const collection = member.scope.name;
   const filters = [{member: member.name, refers: id}];
   const topics = listReferringTopics(member, id);
@@ -94,14 +110,15 @@ function ReferringList({members, member, id, derived}: ListProps & {derived: unk
     if (name) return memberOf(derived, name);
     return column === compared && rows.length === count ? addUp(column, rows) : undefined;
   }
-  const isAmbiguous =
-    withInnerReferences(members).filter(({target}) => target === member.target).length > 1;
+  const found = query.data?.total;
+  useLayoutEffect(() => void (found !== undefined && onCount(found)), [found]);
+  if (!found && !query.error) return null;
   return (
-    <section class={query.data?.total === 0 ? "without-rows" : undefined}>
+    <section>
       <div class="between">
         <h2>
           {labelOf(collection)}
-          {isAmbiguous && ` (${member.label})`}{" "}
+          {nameReference({members, member})}{" "}
           {query.data && <small>{formatNumber(query.data.total)}</small>}
         </h2>
         <AddButton {...{members, member, id}} />
@@ -110,21 +127,15 @@ function ReferringList({members, member, id, derived}: ListProps & {derived: unk
       <Loaded query={query}>
         {({rows, total}) => (
           <>
-            {total > 0 ? (
-              <LinkedTable
-                {...{collection, rows}}
-                parent={{collection: member.target!, key: id}}
-                columns={reduceColumns(
-                  columns.map((one) => addBars(one, rows, findTotal(one, rows, total))),
-                  rows,
-                  member,
-                )}
-              />
-            ) : (
-              <p class="under">
-                {readsSomeRows(collection) ? t.register.noneOpen : t.register.noneRefer}
-              </p>
-            )}
+            <LinkedTable
+              {...{collection, rows}}
+              parent={{collection: member.target!, key: id}}
+              columns={reduceColumns(
+                columns.map((one) => addBars(one, rows, findTotal(one, rows, total))),
+                rows,
+                member,
+              )}
+            />
             {total > rows.length && (
               <>
                 <Button class="after" onClick={showAll}>
@@ -142,14 +153,31 @@ function ReferringList({members, member, id, derived}: ListProps & {derived: unk
   );
 }
 
-export const Referring = ({record, links, derived}: Props): VNode => (
-  <>
-    {links.map(({members, member}) => (
-      <ReferringList
-        key={`${member.scope.name}.${member.name}`}
-        {...{members, member, derived}}
-        id={record.key}
-      />
-    ))}
-  </>
-);
+const identify = ({member}: Link): string => `${member.scope.name}.${member.name}`;
+
+/** The tables in which the user has work come first.  Those without rows share one menu. */
+export function Referring({record: {key: id}, links, derived}: Props): VNode {
+  const [counts, setCounts] = useState(new Map<string, number>());
+  const empty = links.filter((link) => counts.get(identify(link)) === 0 && findAdding(link));
+  return (
+    <>
+      {[...links.filter(hasTasks), ...links.filter((link) => !hasTasks(link))].map((link) => (
+        <ReferringList
+          key={identify(link)}
+          {...link}
+          {...{id, derived}}
+          onCount={(count) => setCounts((old) => new Map(old).set(identify(link), count))}
+        />
+      ))}
+      {empty.length > 0 && (
+        <div class="buttons unprinted">
+          <Menu label={t.register.add} icon="plus">
+            {empty.map((link) => (
+              <AddButton key={identify(link)} {...link} id={id} isInMenu />
+            ))}
+          </Menu>
+        </div>
+      )}
+    </>
+  );
+}

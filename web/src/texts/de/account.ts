@@ -94,7 +94,7 @@ const texts: AccountTexts = {
     notAdmitted: "Noch hat kein Admin dieses Wallet aufgenommen.",
     replacesLost: "Diese Datei ersetzt eine verlorene",
     name: "Ihr Name",
-    nameHint: "Alle Teilnehmer sehen ihn, und er lässt sich später nicht ändern.",
+    nameHint: "Er ist nicht privat und lässt sich später nicht ändern.",
     wrongName: "Ihr Name braucht 1 bis 64 Zeichen.",
     chooseName: "Wählen Sie Ihren Namen.",
     passphraseHint: "Nehmen Sie mindestens vier Wörter, die Sie sich merken können.",
@@ -107,7 +107,7 @@ const texts: AccountTexts = {
     askAdmins: "Admins fragen",
     almost: "Fast geschafft",
     tellCode: (admins) => `Nennen Sie ${admins} diesen Code, persönlich oder am Telefon:`,
-    maySendLink: "Admins finden Ihre Anfrage unter „Personen und Knoten“ oder mit diesem Link.",
+    maySendLink: "Admins finden Ihre Anfrage unter „Personen und Rollen“ oder mit diesem Link.",
     mustSendLink: "Senden Sie auch diesen Link. Er enthält Ihre Anfrage und nichts Geheimes.",
     continues:
       "Es geht von selbst weiter. Sie können sich auch später mit der neuen Datei anmelden.",
@@ -118,6 +118,10 @@ const texts: AccountTexts = {
     ask: (admins) =>
       `Sprechen Sie mit ${admins}. Für eine neue Anfrage melden Sie sich mit Ihrer Datei an.`,
 
+    furtherSites: "Weitere Standorte",
+    furtherSitesAdvice:
+      "Andere Stellen können dieses Register mit Ihnen führen, jede auf eigenem Server.",
+    showSites: "Zeigen, wie",
     yourWallet: "Ihr Wallet",
     saveCopy: "Kopie speichern",
     forget: "Datei vergessen",

@@ -12,7 +12,7 @@ const texts: AuditTexts = {
       "keiner, sehen es die Administratoren.",
     notice:
       "Dieses Protokoll ist eine Auskunft des Betreibers dieses Knotens und kein Beweis. Andere " +
-      "Knoten, Kopien in PostgreSQL und öffentliche Spalten erfasst es nicht.",
+      "Knoten, Kopien in PostgreSQL und nicht private Spalten erfasst es nicht.",
     rules: (days, zone) =>
       `Es fasst Wiederholungen binnen zehn Minuten zusammen und bewahrt Zugriffe ${days} Tage ` +
       `auf. Uhrzeiten gelten in ${zone}.`,

@@ -1,26 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {BackupTexts} from "../en/backups";
 
-const TELL_OPERATOR = "Sagen Sie es der Person, die diesen Knoten betreibt.";
+const TELL_OPERATOR = "Sagen Sie es der Person, die diesen Server betreibt.";
 const ASK_OPERATOR = `Laden Sie jetzt eine herunter. ${TELL_OPERATOR}`;
 
 const texts: BackupTexts = {
   backups: {
     title: "Sicherungen",
-    last: (time) => `Letzte Sicherung außerhalb dieses Knotens: ${time}.`,
-    none: "Noch hat keine Sicherung diesen Knoten verlassen.",
+    last: (time) => `Letzte Sicherung außerhalb dieses Servers: ${time}.`,
+    none: "Noch hat keine Sicherung diesen Server verlassen.",
     about:
-      "Eine heruntergeladene Sicherung enthält alle Daten und Schlüssel dieses Knotens. Nur " +
+      "Eine heruntergeladene Sicherung enthält alle Daten und Schlüssel dieses Servers. Nur " +
       "sein Wiederherstellungsblatt öffnet die Datei.",
     alone: (count) =>
       `${count} ${count === 1 ? "privater Wert hat" : "private Werte haben"} keine zweite Kopie.`,
     sinceBackup: (time) => `Die letzte Sicherung (${time}) enthält nur die früheren.`,
     aloneAdvice:
-      "Fällt die Festplatte dieses Knotens aus, gehen private Werte verloren. " +
+      "Fällt die Festplatte dieses Servers aus, gehen private Werte verloren. " +
       "Legen Sie eine Sicherung an.",
     problems: {
       missing: [
-        "Dieser Knoten hat keine Sicherung.",
+        "Dieser Server hat keine Sicherung.",
         "Fällt seine Festplatte aus, geht alles verloren, was nur er hat.",
       ],
       old: ["Die letzte Sicherung ist alt.", ASK_OPERATOR],
@@ -29,7 +29,7 @@ const texts: BackupTexts = {
         "Behalten Sie das alte Wiederherstellungsblatt. Laden Sie eine neue Sicherung herunter.",
       ],
       no_key: [
-        "Dieser Knoten kann keine Sicherungen erstellen.",
+        "Dieser Server kann keine Sicherungen erstellen.",
         "Die Person, die ihn betreibt, muss einmal den Code des Wiederherstellungsblatts eingeben.",
       ],
       failed: ["Die tägliche Sicherung ist fehlgeschlagen.", ASK_OPERATOR],
@@ -38,9 +38,9 @@ const texts: BackupTexts = {
       behind: ["Die neuesten Änderungen fehlen in den Sicherungen.", ASK_OPERATOR],
       not_sending: [
         "Es wird nichts an die Sicherungen gesendet.",
-        "Bitten Sie die Person, die diesen Knoten betreibt, „jotchain backups run“ auszuführen.",
+        "Bitten Sie die Person, die diesen Server betreibt, „jotchain backups run“ auszuführen.",
       ],
-      shared: ["Eine Kopie dieses Knotens schreibt in dieselben Sicherungen.", TELL_OPERATOR],
+      shared: ["Eine Kopie dieses Servers schreibt in dieselben Sicherungen.", TELL_OPERATOR],
     },
     download: "Sicherung herunterladen",
     downloading: "Wird heruntergeladen …",
@@ -48,11 +48,11 @@ const texts: BackupTexts = {
     keep:
       "Bewahren Sie die Datei getrennt vom Wiederherstellungsblatt auf. Löschen Sie ältere, " +
       "denn sie enthalten gelöschte Werte.",
-    lacksFiles: "Ihr fehlen Dateien, die auf dem Knoten beschädigt sind. Behalten Sie die älteren.",
+    lacksFiles: "Ihr fehlen Dateien, die auf dem Server beschädigt sind. Behalten Sie die älteren.",
     failed: "Es wurde keine Sicherung gespeichert.",
     incomplete: "Die Übertragung wurde unterbrochen. Versuchen Sie es noch einmal.",
     forbidden:
-      "Das können nur Admins und die Leitung der Organisation dieses Knotens, wenn sie " +
+      "Das können nur Admins und die Leitung der Organisation dieses Servers, wenn sie " +
       "mit ihrem eigenen Wallet angemeldet sind.",
     help: "So funktionieren Sicherungen",
   },

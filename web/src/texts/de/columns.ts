@@ -64,7 +64,8 @@ const texts: ColumnTexts = {
     needsStep:
       "Zu einem neuen Wert führt noch kein Schritt, niemand kann also einen Eintrag darauf setzen. Fügen Sie danach auf der Seite Rechte einen Schritt hinzu.",
     needsRight: "Eine Rolle, die nur manche Spalten ändert, erhält diese auf der Seite Rechte.",
-    choicesStay: "Die Auswahlliste ist dauerhaft öffentlich. Nennen Sie darin keine Personen.",
+    choicesStay:
+      "Die Auswahlliste ist dauerhaft und nicht privat. Nennen Sie darin keine Personen.",
     length: "Höchstzahl der Zeichen",
     badLength: "Geben Sie eine ganze Zahl von Zeichen ein, etwa 200.",
     shorter: "Vorhandene Werte können länger sein. Der nächste Schritt prüft sie.",
@@ -89,7 +90,8 @@ const texts: ColumnTexts = {
       ["EDATUM([Erteilt am]; 12)", "Ein Datum, zwölf Monate später."],
       ['DATEDIF([Geboren am]; HEUTE(); "Y")', "Ganze Jahre zwischen zwei Tagen."],
     ],
-    isPublic: "Die Formel ist öffentlich. Nutzt sie eine private Spalte, ist ihr Ergebnis privat.",
+    isPublic:
+      "Die Formel ist nicht privat. Nutzt sie eine private Spalte, ist ihr Ergebnis privat.",
     marks: {
       withheld: "nutzt verborgene Werte",
       erased: "nutzt gelöschte Werte",

@@ -13,17 +13,18 @@ const texts: DesignerTexts = {
     drop: "Legen Sie hier eine Arbeitsmappe oder eine CSV-Datei ab",
     dropAdvice: "Jedes Blatt wird eine Tabelle. Eine Zeile sollte seine Spalten benennen.",
     registerName: "Name des Registers",
+    shownTable: "Tabelle",
     listName: "Name der Tabelle",
     privateAdvice:
       "Lassen Sie persönliche Daten privat, damit sie sich löschen lassen. Schlüssel, Verweise " +
-      "und Auswahllisten sind immer öffentlich. Wählen Sie für Personen daher den Typ " +
+      "und Auswahllisten sind nie privat. Wählen Sie für Personen daher den Typ " +
       "„Tabelle von Namen“ oder „Text“.",
     adjust: "Anpassen",
     leaveTableOut: "Diese Tabelle weglassen",
     isLeftOut: "wird weggelassen",
     badPlace: "Diese Wahl ergibt keine Tabelle.",
     takeBack: "Letzte Wahl zurücknehmen",
-    isHeader: "Sie benennt die Spalten und wird öffentlich:",
+    isHeader: "Sie benennt die Spalten und ist nicht privat:",
     isRecord: "Sie ist ein Eintrag:",
     rules: {
       title: "Rechte und Verlauf",
@@ -99,7 +100,7 @@ const texts: DesignerTexts = {
     noTable: "Nehmen Sie mindestens eine Tabelle auf.",
     trail: {
       title: "Prüfpfad",
-      introduction: "Jede Änderung bleibt mit Person, Zeit und öffentlichen Werten im Verlauf.",
+      introduction: "Jede Änderung bleibt mit Person, Zeit und nicht privaten Werten im Verlauf.",
       history: "Auch frühere private Werte aufbewahren",
       howLong: "Wie lange",
       untilErased: "Bis jemand sie löscht",
@@ -118,7 +119,6 @@ const texts: DesignerTexts = {
       locks: "Ein abgezeichneter Eintrag bleibt gesperrt, bis die Abzeichnung zurückgenommen ist",
     },
     access: "Wer schreiben und lesen darf",
-    everyoneReads: "Die öffentlichen Spalten können alle lesen, die Zugang zum Netzwerk haben.",
     role: "Rolle derer, die schreiben",
     ownRoles: "Eigene Rollen für einzelne Tabellen",
     ownRolesAdvice:
@@ -134,27 +134,25 @@ const texts: DesignerTexts = {
       read: "Liest private Spalten",
     },
     you: "Sie",
-    thisNode: "dieser Knoten",
+    thisNode: "der Server",
     organisation: "Organisation",
     tooManyRoles: ({name, count, limit}) =>
       `${name} hätte ${count} Rollen, und die Grenze ist ${limit}. ` +
       "Jede Tabelle mit privaten Spalten braucht eine zum Lesen. Lassen Sie " +
-      "Tabellen weg, oder entziehen Sie zuerst Rollen unter „Personen und Knoten“.",
+      "Tabellen weg, oder entziehen Sie zuerst Rollen unter „Personen und Rollen“.",
     managersGive:
       "In einer Organisation gibt die Leitung diese Rollen unter „Organisationen“ an " +
       "ihr Personal und ihren Knoten weiter. Wenn Sie Ihre leiten, können Sie und dieser " +
       "Knoten sofort schreiben und lesen.",
-    whatIsPublic: "Was öffentlich wird",
-    publicAdvice:
-      "Diese Spalten und alle Überschriften können alle Teilnehmer lesen, und niemand kann sie " +
-      "löschen. Die übrigen Spalten sind privat.",
-    confirmPublic: "Diese Spalten dürfen dauerhaft öffentlich sein",
+    whatIsPublic: "Was nicht privat ist",
+    publicAdvice: "Die übrigen Spalten sind privat, aber keine Überschrift.",
+    confirmPublic: "Diese Spalten werden nie privat sein",
     confirmLists: ", ebenso diese Listen",
     listsArePublic:
-      "Auch diese Auswahllisten werden öffentlich. Sie sollten daher keine Personen nennen.",
+      "Auch diese Auswahllisten sind nicht privat. Sie sollten daher keine Personen nennen.",
     listTable:
       "Diese Auswahlliste wird zu einer Tabelle. Ihre Namen sind privat und lassen sich löschen. " +
-      "Andere Tabellen verweisen mit einer öffentlichen Nummer darauf.",
+      "Andere Tabellen verweisen mit einer nicht privaten Nummer darauf.",
     leftBehind: "Prüfen Sie, wie dieses Blatt gelesen wird.",
     create: "Anlegen und importieren",
     propose: "Register vorschlagen",
@@ -163,16 +161,16 @@ const texts: DesignerTexts = {
     nameTaken: "Ein Register mit diesem Namen gibt es schon. Wählen Sie einen anderen Namen.",
     cannotCreate:
       "Dieses Register lässt sich nicht anlegen. Benennen Sie seine Tabellen um, " +
-      "lassen Sie Spalten aus, oder machen Sie einige öffentlich.",
+      "lassen Sie Spalten aus, oder machen Sie weniger Spalten privat.",
     sheetTooLarge: ({sheets, columns}) =>
       `Die Tabelle ${sheets} ist mit ihren ${columns} Spalten zu groß. Eine Tabelle kann 128 ` +
       "haben, davon 64 private, bei langen Namen weniger. Lassen Sie Spalten aus, oder machen " +
-      "Sie einige öffentlich.",
+      "Sie weniger Spalten privat.",
     groupTooLarge: ({sheets, columns}) =>
       `Die verknüpften Tabellen ${sheets} sind mit ihren ${columns} Spalten zu groß. Zwei ` +
       "verknüpfte Tabellen können etwa 70 private Spalten haben, und jede weitere kostet 5. " +
       "Geben Sie einer Spalte, die auf eine andere Tabelle verweist, den Typ Text, lassen Sie " +
-      "Spalten aus, oder machen Sie einige öffentlich.",
+      "Spalten aus, oder machen Sie weniger Spalten privat.",
     hasParts: (count) =>
       `Wegen seiner Größe wird das Register in ${count} Teilen gespeichert. Wählen Sie die ` +
       "Verweise zwischen den Tabellen jetzt: Ein späterer kann nur in denselben Teil führen.",
@@ -284,12 +282,6 @@ const texts: DesignerTexts = {
       "Alle schreiben und lesen die Uhrzeiten dieses Registers in ihr, samt Sommerzeit. " +
       "Gespeicherte Zeiten behalten ihren Zeitpunkt, und Tage ändern sich nicht.",
     menuGroup: "Gruppe im Menü",
-    shownTables: {
-      label: "Angezeigte Tabellen",
-      all: "Alle Tabellen",
-      groups: "Gruppen",
-      tables: "Tabellen",
-    },
     viewsAndChecks: "Ansichten und Prüfungen",
     removeView: "Ansicht entfernen:",
     removeCheck: "Prüfung entfernen:",
@@ -325,12 +317,12 @@ const texts: DesignerTexts = {
       number: (number) => `Bedingung ${number}`,
       remove: (number) => `Bedingung ${number} entfernen`,
       secretText: (column) =>
-        `${column} ist ein privater Text. Eine Bedingung ist öffentlich und kann deshalb keinen Wert nennen.`,
+        `${column} ist ein privater Text. Eine Bedingung ist nicht privat und kann deshalb keinen Wert nennen.`,
       makeChoice:
         "Wählen Sie für einen Vergleich zuerst im Menü dieser Spalte „Typ ändern“ und dann „Auswahl“. Die Spalte kann privat bleiben.",
       noSecrets:
-        "Alle Bedingungen müssen gelten. Sie sind öffentlich und vergleichen eine private Spalte deshalb nur mit einer Auswahl, null oder heute. Eine berechnete Zahl darf auch eine Grenze haben.",
-      onlyPublic: "Alle Bedingungen müssen gelten. Sie können nur öffentliche Spalten verwenden.",
+        "Alle Bedingungen müssen gelten. Sie sind nicht privat und vergleichen eine private Spalte deshalb nur mit einer Auswahl, null oder heute. Eine berechnete Zahl darf auch eine Grenze haben.",
+      onlyPublic: "Alle Bedingungen müssen gelten. Sie können keine privaten Spalten verwenden.",
     },
     view: {
       name: "Name der Ansicht",
@@ -344,7 +336,7 @@ const texts: DesignerTexts = {
       year: (label) => `${label}, nach Jahr`,
       propose: "Ansicht zum Register hinzufügen",
       isPublic:
-        "Alle erhalten diese Ansicht. Ihr Name und die Werte ihrer Filter werden öffentlich.",
+        "Alle erhalten diese Ansicht. Ihr Name und die Werte ihrer Filter sind nicht privat.",
     },
     refusals: {
       no_upgrade: "Dieser Knoten hat keine neuere Version der Vorlage dieses Registers.",
@@ -361,9 +353,9 @@ const texts: DesignerTexts = {
         "Ein Muster hat eine Zahl wie {0000}, kann ein {year} haben und umfasst höchstens 40 Bytes.",
       view_taken: "Eine andere Ansicht heißt schon so. Wählen Sie einen anderen Namen.",
       bad_condition: "Vervollständigen Sie jede Bedingung.",
-      private_condition: "Eine Prüfung kann nur öffentliche Spalten verwenden.",
+      private_condition: "Eine Prüfung kann keine privaten Spalten verwenden.",
       private_literal:
-        "Eine Ansicht für alle bleibt öffentlich und darf keinen privaten Wert nennen. Entfernen Sie diesen Filter, oder speichern Sie die Ansicht nur für sich.",
+        "Eine Ansicht für alle ist nie privat und darf keinen privaten Wert nennen. Entfernen Sie diesen Filter, oder speichern Sie die Ansicht nur für sich.",
       bad_time_zone: "Der Knoten kennt diese Zeitzone nicht. Wählen Sie einen Ort in der Nähe.",
       no_choice: "Die Spalte hat diesen Wert nicht mehr.",
       choice_taken: "Ein anderer Wert heißt oder hieß so. Wählen Sie einen anderen Namen.",
@@ -452,7 +444,7 @@ const texts: DesignerTexts = {
       title: "Typ ändern",
       steps: ["Neuer Typ", "Umwandeln", "Abschluss"],
       newType: "Neuer Typ",
-      onlyPublic: (type) => `${type}, aber öffentlich`,
+      onlyPublic: (type) => `${type}, aber nicht privat`,
       onlyPrivate: (type) => `${type}, aber privat`,
       oldLabel: (label) => `${label.slice(0, 70)} (alt)`,
       isRequired: (label) => `${label.slice(0, 50)} braucht einen Wert`,
@@ -495,10 +487,9 @@ const texts: DesignerTexts = {
         "Sie „Pflichtangabe“ im Menü der leeren Spalte aus, oder entfernen Sie die Prüfung unter " +
         "„Register ändern“.",
       cannotBeUndone: "Was sich nicht rückgängig machen lässt",
-      becomesPublic: "Die privaten Werte dieser Spalte werden dauerhaft öffentlich.",
+      becomesPublic: "Die Werte dieser Spalte werden nie wieder privat sein.",
       whoReads:
-        "Alle Teilnehmer können sie dann lesen, auch künftige. Niemand kann sie mehr löschen, " +
-        "auch nicht auf Verlangen einer Person.",
+        "Das gilt auch für alle, die später dazukommen, und auch wenn jemand die Löschung verlangt.",
       samples: "Zum Beispiel:",
       duplicate: "Ein anderer Eintrag hat denselben Wert.",
       duplicateAdvice: "Jeder Wert darf nur einmal vorkommen. Ändern Sie einen der Einträge.",
@@ -516,10 +507,10 @@ const texts: DesignerTexts = {
         keepsDate: (next) =>
           `Die nächste Nummer ist ${next}, und ihr Datum bleibt in allen weiteren.`,
         givesNumbers:
-          "Die Nummern sind öffentlich und eindeutig. Jeder neue Eintrag erhält die nächste.",
+          "Die Nummern sind eindeutig und nicht privat. Jeder neue Eintrag erhält die nächste.",
         choicesArePublic:
-          "Die Liste der Auswahl wird öffentlich. Der Wert jedes Eintrags bleibt privat.",
-        staysInBlocks: "Die Werte waren öffentlich. Alte Blöcke und der Verlauf behalten sie.",
+          "Die Liste der Auswahl ist nicht privat. Der Wert jedes Eintrags bleibt privat.",
+        staysInBlocks: "Die Werte waren nicht privat. Der Verlauf behält sie.",
         losesUnique: "Zwei Einträge können dann denselben Wert haben, weil er privat ist.",
         losesDefault: "Neue Einträge erhalten keinen vorgegebenen Wert mehr.",
         losesSignOffs: (count) => `Abgezeichnete Einträge verlieren ihre Abzeichnungen: ${count}.`,

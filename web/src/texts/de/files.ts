@@ -15,7 +15,7 @@ const texts: FileTexts = {
     onlyOne: "Wählen Sie nur eine Datei.",
     unreadable: "Die Datei wurde geändert oder ist nicht lesbar. Wählen Sie sie erneut.",
     noRoom:
-      "Dieser Knoten hat keinen Platz für die Datei. Sagen Sie es der Person, die ihn betreibt.",
+      "Dieser Server hat keinen Platz für die Datei. Sagen Sie es der Person, die ihn betreibt.",
     sending: (name) => `${name} wird gesendet`,
 
     download: "Herunterladen",
@@ -25,14 +25,14 @@ const texts: FileTexts = {
     shortened: "Das ist nur der Anfang. Laden Sie die Datei herunter, um den Rest zu lesen.",
     isChecked: "Der Inhalt stimmt mit dem Eintrag überein.",
     mismatch:
-      "Der Inhalt weicht vom Eintrag ab und wird nicht gezeigt. Versuchen Sie einen anderen Knoten.",
+      "Der Inhalt weicht vom Eintrag ab und wird nicht gezeigt. Versuchen Sie einen anderen Server.",
     compare: "Mit Datei vergleichen",
     yourFile: "Ihre Datei",
     staysHere: "Sie bleibt auf Ihrem Rechner. Es zählt nur ihr Inhalt, nicht ihr Name.",
     isSame: (name) => `${name} ist die Datei dieses Eintrags.`,
     differs: (name) => `${name} ist nicht die Datei dieses Eintrags.`,
     notCompared: "Die angehängte Datei lässt sich nicht mit Ihrer vergleichen.",
-    notHere: "Dieser Knoten hat die Datei nicht, und noch kein anderer hat sie gesendet.",
+    notHere: "Dieser Server hat die Datei nicht, und noch kein anderer hat sie gesendet.",
     erased: "Diese Datei wurde gelöscht.",
   },
 };

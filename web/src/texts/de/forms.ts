@@ -17,10 +17,17 @@ const texts: FormTexts = {
   },
   forms: {
     value: "Wert",
-    optional: "optional",
+    required: "Pflichtfeld",
+    notPrivate: "nicht privat",
     private: "privat",
-    publicAdvice:
-      "Was nicht als privat markiert ist, können alle Teilnehmer lesen. Es lässt sich nie löschen.",
+    permanent: (readers) =>
+      `${readers} können lesen, was nicht privat ist, und niemand kann es löschen.`,
+    readers: {
+      colleagues: "Alle Mitarbeitenden",
+      signedIn: "Alle, die sich anmelden dürfen,",
+      organisations: "Alle Organisationen",
+      anyone: "Alle mit dem Link",
+    },
     keepHidden: "Lassen Sie das Feld leer, um nichts zu ändern.",
     choose: "Bitte wählen",
     otherId: "Andere ID",
@@ -64,12 +71,12 @@ const texts: FormTexts = {
     you: "Sie",
     before: "Vorher:",
     isKept: "Das bleibt erhalten.",
-    introduction: "Dies alles lässt sich in diesem Netzwerk tun. Jede Funktion hat ein Formular.",
-    searchFunctions: "Funktionen suchen",
-    function: "Funktion",
+    introduction: "Dies alles lässt sich hier tun. Jede Aktion hat ein Formular.",
+    searchFunctions: "Aktionen suchen",
+    function: "Aktion",
     about: "Beschreibung",
     whoMay: "Erlaubt für",
-    everyMember: "Alle Teilnehmer",
+    everyMember: "Alle",
     version: "Version",
     uses: "Verwendet",
     willSign: "Was Sie signieren",
@@ -113,7 +120,7 @@ const texts: FormTexts = {
     inHistoryUntil: (day) => `Gelöscht, aber bis ${day} im Verlauf`,
     only: (labels) => `Nur ${labels}`,
     whatStays: "Was bleibt, und warum",
-    publicValues: "Die ID und andere öffentliche Werte",
+    publicValues: "Die ID und andere nicht private Werte",
     publicValuesStay:
       "Das Register bewahrt sie dauerhaft. Ohne die privaten Werte kann sie " +
       "nur zuordnen, wer eine andere Liste hat.",
@@ -145,7 +152,7 @@ const texts: FormTexts = {
     notErased: "Die privaten Werte dieser Einträge können Sie nicht löschen. Sie bleiben:",
     copies: "Gespeicherte Kopien",
     copiesStay:
-      "Das Netzwerk kann Exporte, Sicherungen und Ausdrucke nicht löschen. Löschen Sie Ihre " +
+      "Das Register kann Exporte, Sicherungen und Ausdrucke nicht löschen. Löschen Sie Ihre " +
       "selbst.",
     erase: "Löschen …",
     eraseTitle: (name) => `Die Daten von ${name} löschen?`,
@@ -157,7 +164,7 @@ const texts: FormTexts = {
       `Verlauf und in früheren Ständen, sodass Sie sie nach einem Irrtum neu eingeben können.`,
     untick: "Wählen Sie ab, was Sie aufbewahren müssen",
     onlyEarlier: (label) =>
-      `${label}: nur die früheren privaten Werte. Die Spalte ist jetzt öffentlich, ihr Wert bleibt.`,
+      `${label}: nur die früheren privaten Werte. Die Spalte ist nicht mehr privat, ihr Wert bleibt.`,
     eraseTicked: "Daten löschen",
     nothingTicked: "Nichts ist ausgewählt.",
     erased: (key) => `Daten von ${key} gelöscht`,

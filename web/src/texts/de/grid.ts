@@ -115,7 +115,7 @@ const texts: GridTexts = {
       onlyHere: "Dieser Browser merkt sich die Ansicht für Sie.",
       leftOut: "Die Suche gehört nicht zur Ansicht.",
       forMeOnNode: "Nur ich, in jedem Browser",
-      onNode: "Der Knoten speichert Ihre eigene Ansicht, weil sie eine private Spalte filtert.",
+      onNode: "Der Server speichert Ihre eigene Ansicht, weil sie eine private Spalte filtert.",
       erasable: "Wird der Wert eines Filters gelöscht, verliert die Ansicht ihn und ihren Namen.",
       needsPrivate:
         "Diese Ansicht wählt nach privaten Werten aus und kann Ihnen deshalb nichts zeigen.",

@@ -13,7 +13,7 @@ const texts: InboxTexts = {
     start: "Aktualisieren",
     switchFirst:
       "Die neue Version braucht die Protokollversion 4. Nach der Umstellung geht es hier weiter.",
-    onlyNode: (tables) => `Nur dieser Knoten erhält die Rolle, die alles in ${tables} liest.`,
+    onlyNode: (tables) => `Nur der Server erhält die Rolle, die alles in ${tables} liest.`,
     otherNodes:
       "Geben Sie sie auch jedem weiteren Knoten, an dem gearbeitet wird, aber keiner Person.",
   },
@@ -94,8 +94,7 @@ const texts: InboxTexts = {
       expired: (received, day) => `Eingegangen am ${received}, verfallen am ${day}.`,
     },
     similarIn: (columns) => `passt zu ${columns}`,
-    public: (columns) => `Wird öffentlich: ${columns}.`,
-    publicEffect: "Alle Teilnehmenden können das lesen, und niemand kann es löschen.",
+    public: (columns) => `Nicht privat: ${columns}.`,
     published: (columns) => `Kann veröffentlicht werden: ${columns}.`,
     viewIsOn: (view) => `Alle können das lesen, sobald es in der Ansicht „${view}“ erscheint.`,
     viewIsOff: (view) => `Die Ansicht „${view}“ zeigt das allen, sobald sie eingeschaltet wird.`,

@@ -5,15 +5,15 @@ const texts: MailTexts = {
   mail: {
     title: "Tägliche E-Mail",
     about:
-      "Wenn Einträge auf Sie warten, kann dieser Knoten Sie einmal am Tag per E-Mail " +
+      "Wenn Einträge auf Sie warten, kann dieser Server Sie einmal am Tag per E-Mail " +
       "erinnern. Die E-Mail enthält nur Anzahlen und Links.",
     noViews: "Noch meldet keine Ansicht dieses Registers Aufgaben. Vorerst kommt keine E-Mail.",
     address: "E-Mail-Adresse",
-    addressHint: "Sie bleibt auf diesem Knoten und wird nicht ins Register geschrieben.",
+    addressHint: "Sie bleibt auf diesem Server und wird nicht ins Register geschrieben.",
     sendCode: "Code senden",
     wrongAddress: "Geben Sie eine Adresse wie anna@example.org ein, ohne Umlaute.",
     limit:
-      "Der Knoten hat heute zu viele Codes gesendet, oder seine Liste ist voll. Versuchen " +
+      "Der Server hat heute zu viele Codes gesendet, oder seine Liste ist voll. Versuchen " +
       "Sie es morgen wieder.",
     almostDone: "Bestätigen Sie, dass die Adresse Ihnen gehört.",
     code: "Code aus der E-Mail",
@@ -26,16 +26,16 @@ const texts: MailTexts = {
       `An jedem Tag, an dem Einträge auf Sie warten, geht eine E-Mail an ${address}.`,
     useLanguage: "Auf Deutsch senden",
     end: "Tägliche E-Mail abbestellen",
-    failing: "Dieser Knoten kann zurzeit keine E-Mail senden.",
+    failing: "Dieser Server kann zurzeit keine E-Mail senden.",
     tellOperator: "Er versucht es weiter. Hält das an, sagen Sie es der Person, die ihn betreibt.",
     refused: "Der Mailserver hat die letzte E-Mail an Sie nicht angenommen.",
     checkAddress:
       "Prüfen Sie die Adresse. Stimmt sie, sagen Sie es der Person, die diesen " +
-      "Knoten betreibt.",
+      "Server betreibt.",
     otherOrganisation:
-      "Dieser Knoten sendet E-Mails nur an seine eigene Organisation. Bestellen " +
-      "Sie sie an einem Knoten der Ihren.",
-    off: "Dieser Knoten sendet keine E-Mails.",
+      "Dieser Server sendet E-Mails nur an seine eigene Organisation. Bestellen " +
+      "Sie sie an einem Server der Ihren.",
+    off: "Dieser Server sendet keine E-Mails.",
     howToSetUp: "Anleitung zum Einrichten",
     summary: (subscribers, sent) => `${subscribers} bestellt, ${sent} seit dem Start gesendet`,
     fails: "Gestört",

@@ -123,7 +123,7 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     isStaff: (name) => `Ihr Wallet gehört zu ${name}`,
     inviter: "der einladenden Person",
     maySendLink:
-      "Diese Person findet Ihre Anfrage unter „Personen und Knoten“ oder mit diesem Link.",
+      "Diese Person findet Ihre Anfrage unter „Personen und Rollen“ oder mit diesem Link.",
     revoked: (day) =>
       `Seit dem ${day} ist Ihr Wallet oder Ihre Organisation gesperrt. Fragen Sie Ihre Leitung.`,
     lostKey:
@@ -212,6 +212,8 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     },
     effects: {
       create: "Die Organisation nimmt ihr Personal ohne Admin auf und vergibt ihre Rollen selbst.",
+      getsEarlier:
+        "Sie erhält alle nicht privaten Werte, auch frühere und gelöschte, und kann sie behalten.",
       guard: (name) =>
         `Ein Admin allein kann eine solche Rolle dann nicht mehr vergeben, und ${name} auch nicht.`,
       grant: "Eine Rolle, die die Organisation verliert, gilt für ihr Personal nicht mehr.",
@@ -287,7 +289,7 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     accept: "Andere dürfen lesen, was ich hier eingebe.",
     notAccepted: "Es wurde nichts gesendet. Stimmen Sie zuerst dem neuen Kreis der Lesenden zu.",
     nowPublic: (version, fields) =>
-      `Diese Felder waren in Version ${version} dieser Funktion privat und sind nun öffentlich: ` +
+      `Diese Felder waren in Version ${version} dieser Funktion privat und sind es nicht mehr: ` +
       `${fields}.`,
     stored: (names) => `Die privaten Werte dieses Eintrags sind nur für ${names} bestimmt.`,
     belongsTo: (name) => `Dieser Eintrag gehört ${name}.`,

@@ -19,8 +19,7 @@ const texts: OwnRecordTexts = {
     longKey: "Der Schlüssel dieses Eintrags hat mehr als 64 Zeichen und kann kein Wallet benennen.",
     named: (key) => `Ihr Wallet erhält den Namen „${key}“.`,
     whyNamed:
-      "Alle Teilnehmenden sehen den Namen eines Wallets. Darum ist er der Schlüssel Ihres " +
-      "Eintrags.",
+      "Der Name eines Wallets ist nicht privat. Darum ist er der Schlüssel Ihres " + "Eintrags.",
     legend: "Eigener Eintrag",
     opens: "Das Wallet wird hier eingetragen. Prüfen Sie, dass es dieser Person gehört.",
     replaces: (name) =>

@@ -15,17 +15,18 @@ const texts: PageTexts = {
     whereTo: "Wohin kommen die Zeilen?",
     byHeadings: "In die Tabelle, zu der die Überschriften passen",
     tables: "Tabellen",
-    otherActions: "Andere Aktionen, einmal je Zeile",
+    otherActions: "Andere Aktionen",
+    whatToDo: "Was geschieht mit jeder Zeile?",
     whichTable: (file: string) => `Für welche Tabelle ist ${file} bestimmt?`,
     whichTableAdvice:
-      "Die Überschriften entscheiden das nicht. In einer falschen Tabelle können Werte öffentlich werden.",
+      "Die Überschriften entscheiden das nicht. In einer falschen Tabelle bleiben Werte vielleicht nicht privat.",
     fit: (table, count, all) => `${table} (Überschriften: ${count} von ${all})`,
     goOn: "Weiter",
-    becomePublic: "Diese Texte werden öffentlich.",
+    becomePublic: "Diese Texte bleiben nicht privat.",
     drop: "Legen Sie hier eine CSV-Datei oder Arbeitsmappe ab",
     dropAdvice: "Arbeitsmappen enden auf .xlsx oder .ods. Eine Zeile sollte die Spalten benennen.",
     sentToNode:
-      "Ihr Knoten liest die ganze Datei, auch weggelassene Spalten, und behält nichts davon.",
+      "Der Server liest die ganze Datei, auch weggelassene Spalten, und behält nichts davon.",
     unreadable: (code, message) =>
       ({
         too_large: "Die Datei ist zu groß. Teilen Sie sie auf.",
@@ -89,9 +90,7 @@ const texts: PageTexts = {
     column: (number: number) => `Spalte ${number}`,
     columnBecomes: (name: string) => `${name} wird zu`,
     private: "Privat",
-    public: "Öffentlich",
-    publicAdvice:
-      "Öffentliche Werte können alle mit Zugang zum Netzwerk lesen. Niemand kann sie löschen.",
+    public: "Nicht privat",
     encoding: (name: string) => `Die Datei ist in ${name} kodiert.`,
     purpose: {
       question: "Was sind die Zeilen dieser Datei?",
@@ -225,19 +224,18 @@ const texts: PageTexts = {
       side_by_side: ({range}) => `Gehören die Spalten neben ${range} zu dieser Tabelle?`,
       stacked_tables: ({range}) =>
         `Eine leere Zeile trennt ${range} von weiteren Zeilen. Sind sie eine Tabelle?`,
-      rival_headers: () => "Welche Zeile benennt die Spalten? Diese Namen werden öffentlich.",
+      rival_headers: () => "Welche Zeile benennt die Spalten? Diese Namen sind nicht privat.",
       odd_numbering: () => "Die Zeile nummeriert die Spalten.",
       numbering_rows: ({rows}) =>
         `Diese Zeilen nummerieren die Spalten und werden weggelassen: ${rows}.`,
       possible_key: ({label}) =>
-        `Soll ${label} der Schlüssel sein? Die Spalte ist dann dauerhaft öffentlich. ` +
+        `Soll ${label} der Schlüssel sein? Die Spalte ist dann nie privat. ` +
         "Sonst bleibt sie privat, und die Einträge erhalten laufende Nummern.",
       personal_key: ({label}) =>
         `Die Nummern in ${label} können Personen identifizieren. Sollen sie trotzdem der ` +
-        "Schlüssel sein? Sie sind dann dauerhaft öffentlich.",
+        "Schlüssel sein? Sie sind dann nie privat.",
       doubtful_reference: ({label, table}) =>
-        `Meinen die Werte in ${label} die Einträge von ${table}? ` +
-        "Sie sind dann dauerhaft öffentlich.",
+        `Meinen die Werte in ${label} die Einträge von ${table}? ` + "Sie sind dann nie privat.",
       sibling_sheets: ({sheets}) =>
         `Die Blätter ${sheets} haben dieselben Spalten. Sollen sie eine Tabelle werden? ` +
         "Sie erhält eine Spalte für den Namen des Blatts, aber keine Formeln und Auswahllisten.",
@@ -291,7 +289,7 @@ const texts: PageTexts = {
         `In „${label}“ werden Zellen auf ${decimals} Nachkommastellen gerundet: ` +
         `${count}, zuerst in Zeile ${row}.`,
       doubtful_key: ({columns}) =>
-        `Der Schlüssel (${columns}) sieht nicht wie eine Kennung aus und wird dauerhaft öffentlich.`,
+        `Der Schlüssel (${columns}) sieht nicht wie eine Kennung aus und ist nie privat.`,
       required_for_room: () =>
         "Spalten ohne leere Zelle sind Pflichtfelder, weil so viele optionale keinen Platz haben.",
       no_register: ({contract}) => `Es ist kein Register „${contract}“ mit Tabellen in Gebrauch.`,
@@ -537,7 +535,7 @@ const texts: PageTexts = {
       design: [
         "Register anlegen oder ändern",
         "Wählen Sie Neues Register und dann eine Datei. Ihre Tabellen können auch ein Register ergänzen.",
-        "Prüfen Sie die Tabellen, beantworten Sie Fragen, und bestätigen Sie, was öffentlich wird. Alles Weitere steht unter Anpassen.",
+        "Prüfen Sie die Tabellen, beantworten Sie Fragen, und bestätigen Sie, was nicht privat ist. Alles Weitere steht unter Anpassen.",
         "Ansichten, Prüfungen und weitere Tabellen finden Sie unter Mehr und Register ändern.",
       ],
       columns: [
@@ -568,7 +566,7 @@ const texts: PageTexts = {
         "Auskunft erteilen",
         "Öffnen Sie den Eintrag und wählen Sie unter Mehr Alle Daten.",
         "Exportieren Sie die Daten, oder löschen Sie die privaten Werte.",
-        "Öffentliche Werte bleiben dauerhaft. Tragen Sie dort deshalb nie Namen ein.",
+        "Was nicht privat ist, bleibt dauerhaft. Tragen Sie dort deshalb nie Namen ein.",
       ],
     },
     saving: "Speichern",

@@ -73,7 +73,7 @@ const texts: RegisterTexts = {
     deleteTitle: (what) => `${what} löschen?`,
     deleteEffect:
       "Ein gelöschter Eintrag verschwindet aus der Tabelle und ihren Ansichten. Sein Verlauf " +
-      "bleibt und zeigt die öffentlichen Werte.",
+      "bleibt und zeigt, was nicht privat ist.",
     lastValues: "Das waren seine letzten Werte.",
     keptBriefly: "Die Knoten bewahren private Werte nur für begrenzte Zeit auf.",
     valuesStay: (years) =>
@@ -96,10 +96,7 @@ const texts: RegisterTexts = {
     erasedSince: (labels) => `Inzwischen gelöscht: ${labels}`,
     expiredSince: (labels) => `Nicht mehr aufbewahrt: ${labels}`,
     reasonForChange: "Grund der Änderung",
-    publicReason:
-      "Alle Teilnehmer können den Grund lesen, und er lässt sich nie löschen. " +
-      "Schreiben Sie hier keine personenbezogenen Daten.",
-    privateReason: "Der Grund ist privat. Ihn sieht, wer die privaten Werte lesen darf.",
+    publicReason: "Schreiben Sie hier keine personenbezogenen Daten.",
     eraseTitle: (what) => `${what}: private Werte löschen?`,
     erase: "Werte löschen",
     sameValue: "Alle diese Einträge erhalten darin denselben Wert.",
@@ -115,8 +112,9 @@ const texts: RegisterTexts = {
     unavailable: "Aktionen, die gerade nicht möglich sind",
     notPrinted: (count: string) => `Weitere Zeilen, die nicht gedruckt sind: ${count}`,
     olderNotPrinted: "Ältere Änderungen sind nicht gedruckt.",
-    noneRefer: "Noch keine.",
-    noneOpen: "Keine, die Ihre Rollen öffnen.",
+    add: "Hinzufügen",
+    details: "Details",
+    changedTechnical: "hat technische Spalten geändert",
     newType: "neuer Typ",
     formerName: (name) => `damals „${name}“`,
     tooManyToPrint: (max) =>
@@ -155,7 +153,7 @@ const texts: RegisterTexts = {
     unknownOrganisation: (label) =>
       `${label}: Diese Organisation ist unbekannt oder gesperrt. Wählen Sie eine andere.`,
     unknownWallet: (label) =>
-      `${label}: Diese Person ist unbekannt oder kein Teilnehmer mehr. Wählen Sie eine andere.`,
+      `${label}: Diese Person ist unbekannt oder gesperrt. Wählen Sie eine andere.`,
     readersChanged: (label) =>
       `„${label}“ bekommt andere Lesende. Geben Sie den Wert neu ein, oder leeren Sie ihn.`,
     readerMissing: (name) =>
@@ -169,8 +167,7 @@ const texts: RegisterTexts = {
     carried: {
       gone: (label, entry) =>
         `Das Register wurde geändert, und ${label} nimmt Ihre Eingabe „${entry}“ nicht mehr an. Sie wird nicht gespeichert.`,
-      notPrivate: (label) =>
-        `${label} ist nicht mehr privat. Alle könnten Ihre Eingabe lesen, und niemand könnte sie löschen.`,
+      notPrivate: (label) => `${label} ist nicht mehr privat.`,
       moreReaders:
         "Das Register wurde geändert, und jetzt könnten mehr Personen Ihre Eingaben lesen.",
       saveAgain: "Prüfen Sie das Formular, und speichern Sie noch einmal.",

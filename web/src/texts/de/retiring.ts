@@ -60,9 +60,9 @@ const texts: RetiringTexts = {
     valuesGo: (day) =>
       `Alle privaten Werte, Dateien und Begründungen werden gelöscht, auch die von gelöschten Einträgen, früheren Fassungen und entfernten Spalten. Alle Stellen entfernen sie am ${day} von ihren Rechnern.`,
     whatStays: "Was dauerhaft gespeichert bleibt",
-    publicStay: (table, columns) => `Die öffentlichen Werte von ${table}: ${columns}`,
+    publicStay: (table, columns) => `Die nicht privaten Werte von ${table}: ${columns}`,
     othersStay: [
-      "Alles, was früher öffentlich war, und öffentliche Begründungen",
+      "Frühere Werte und Begründungen, die nicht privat waren",
       "Die Namen von Tabellen, Spalten, Auswahlwerten und Ansichten",
       "Wer wann welchen Eintrag geändert hat",
     ],

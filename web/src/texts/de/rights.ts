@@ -7,9 +7,9 @@ const texts: RightTexts = {
       "Wer was sehen und ändern darf. Die Rechte aller Rollen einer Person gelten zusammen.",
     noTables: "Es gibt noch kein Register, dessen Rechte sich hier festlegen lassen.",
     needsVersion3: "Um hier Rechte zu ändern, braucht das Netzwerk die Protokollversion 3.",
-    noSecret: "Öffentliche Spalten sind nicht geheim.",
+    noSecret: "Rechte verbergen nur private Spalten.",
     noSecretAdvice:
-      "Alle im Netzwerk können Schlüssel, Verweise und öffentliche Spalten aller Einträge abrufen, auch wenn ihre Liste sie auslässt. Sie können auch diese Regeln lesen, mit den Werten in den Bedingungen.",
+      "Dazu gehören Schlüssel, Verweise, Einträge, die eine Liste auslässt, und diese Regeln.",
     shownFor: "Rechte anzeigen für",
     allRoles: "Alle Rollen",
     matrix: "Rollen und Tabellen",
@@ -29,13 +29,13 @@ const texts: RightTexts = {
     sees: "Sieht",
     seesAlso: "Sieht außerdem",
     everyoneSees: (columns) =>
-      `Diese Spalten sind öffentlich, kein Recht kann sie verbergen: ${columns}.`,
+      `Diese Spalten sind nicht privat, kein Recht kann sie verbergen: ${columns}.`,
     allPrivate: "Alle privaten Spalten",
     allColumns: "Alle Spalten",
     alsoLater: "auch künftige",
     inAllRecords: "Ohne Bedingung gilt das für alle Einträge.",
     conditionIsPublic:
-      "Nur in Einträgen, die alle Bedingungen erfüllen. Was Sie in eine Bedingung eintragen, wird dauerhaft öffentlich, nennen Sie also keine Person.",
+      "Nur in Einträgen, die alle Bedingungen erfüllen. Was Sie in eine Bedingung eintragen, ist dauerhaft und nicht privat, nennen Sie also keine Person.",
     addReading: "Regel für andere Einträge hinzufügen",
     changes: "Ändert",
     onlyBySteps: (columns) => `Nur Schritte ändern ${columns}.`,
@@ -49,12 +49,12 @@ const texts: RightTexts = {
       tick: "Änderungen und Schritte nur in Einträgen, die die Bedingungen oben erfüllen",
       without:
         "Ohne dieses Häkchen kann die Rolle alle Einträge ändern, auch solche, die sie nicht sieht.",
-      inSource: "Der Quelltext des Vertrags legt diese Bedingungen fest. Sie bleiben bestehen.",
-      makePublic: (column) => `${column} öffentlich machen`,
+      inSource: "Der Quelltext des Registers legt diese Bedingungen fest. Sie bleiben bestehen.",
+      makePublic: (column) => `${column} nicht mehr privat halten`,
       publicMeans:
-        "Jeder Knoten prüft eine Änderung und muss dazu die Spalte der Bedingung sehen. Alle im Netzwerk können dann ihre jetzigen und alle späteren Werte lesen, und niemand kann sie löschen. Die anderen Spalten bleiben, wie sie sind.",
+        "Ihre jetzigen und alle späteren Werte sind dann nicht privat. Die anderen Spalten bleiben, wie sie sind.",
       staysPrivate: (column) =>
-        `Dafür muss die Bedingung öffentliche Spalten verwenden, und ${column} kann nicht öffentlich werden. Wählen Sie eine andere Spalte.`,
+        `Dafür darf die Bedingung keine privaten Spalten verwenden, und ${column} muss privat bleiben. Wählen Sie eine andere Spalte.`,
       oneRule:
         "Das geht nur mit einer einzigen Regel mit Bedingungen. Legen Sie für jede Regel eine Rolle an.",
       notWholeRecords: "Die Bedingungen oben begrenzen diese Rechte nicht.",
@@ -66,9 +66,9 @@ const texts: RightTexts = {
     selfGrant: (name, table) => `${name} kann sich selbst weitere Einträge in ${table} öffnen.`,
     selfGrantAdvice: (columns) =>
       `Eine Rolle sieht Einträge je nach ${columns}, und eine andere darf das ändern. Entziehen Sie eine dieser Rollen.`,
-    nodeLacks: (tables) => `Dieser Knoten darf ${tables} nicht lesen.`,
+    nodeLacks: (tables) => `Der Server darf ${tables} nicht lesen.`,
     nodeLacksAdvice:
-      "Diese Rechte zeigen hier also keine privaten Werte. Ein Admin oder die Leitung kann dem Knoten das Lesen erlauben.",
+      "Diese Rechte zeigen hier also keine privaten Werte. Ein Admin oder die Leitung kann dem Server das Lesen erlauben.",
     holders: (role, names) => `Die Rolle ${role} haben bereits: ${names}.`,
     receivers: (role, names) => `Diese Änderung vergibt die Rolle ${role} an ${names}.`,
     noHolders: (role) => `Noch niemand hat die Rolle ${role}.`,
@@ -96,9 +96,9 @@ const texts: RightTexts = {
       of: (column) => `Schritte von ${column}`,
       column: "Spalte mit dem Status",
       next: "Weiter",
-      mustBePublic: (column) => `${column} muss zuerst öffentlich werden.`,
+      mustBePublic: (column) => `${column} darf dafür nicht mehr privat sein.`,
       publicMeans:
-        "Jeder Knoten prüft einen Schritt und muss dazu den Status sehen. Alle im Netzwerk können dann die jetzigen und alle späteren Werte dieser Spalte lesen, und niemand kann sie löschen. Die anderen Spalten bleiben, wie sie sind.",
+        "Ihre jetzigen und alle späteren Werte sind dann nicht privat. Die anderen Spalten bleiben, wie sie sind.",
       needsChoices:
         "Die Spalte ist ein Text. Sie erhält zuerst eine Auswahl aus ihren jetzigen Werten.",
       meaning: (column) =>
@@ -141,11 +141,11 @@ const texts: RightTexts = {
     person: {
       access: {
         all: "Sieht alles",
-        part: "Sieht die öffentlichen Spalten",
-        none: "Sieht nur die öffentlichen Spalten",
+        part: "Sieht, was nicht privat ist",
+        none: "Sieht nur, was nicht privat ist",
       },
       obstacles: {
-        node_lacks_role: "Dieser Knoten darf die privaten Werte dieser Tabelle nicht lesen.",
+        node_lacks_role: "Der Server darf die privaten Werte dieser Tabelle nicht lesen.",
         not_accepted:
           "Die Werte der Organisation bleiben verschlossen, bis die Leitung die Leserechte annimmt.",
         other_organisation:

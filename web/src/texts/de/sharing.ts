@@ -12,7 +12,7 @@ const texts: SharingTexts = {
     add: "Neues Dienstkonto",
     create: "Anlegen und Schlüssel zeigen",
     name: "Name des Programms",
-    nameHint: "Alle im Netzwerk sehen ihn, und er lässt sich nicht ändern.",
+    nameHint: "Er ist nicht privat und lässt sich nicht ändern.",
     noName: "Geben Sie den Namen des Programms ein.",
     longName: "Dieser Name ist zu lang. Kürzen Sie ihn.",
     usedName: "Ein anderes Dienstkonto hat diesen Namen.",
@@ -99,7 +99,7 @@ const texts: SharingTexts = {
     waits: "Jede Einsendung wartet auf diesem Knoten, bis sie angenommen oder abgelehnt wird.",
     optional: "freiwillig",
     publicColumns: (columns) =>
-      `Nach dem Annehmen können alle Teilnehmenden diese Spalten dauerhaft lesen: ${columns}.`,
+      `Nach dem Annehmen sind diese Spalten nicht privat und nie mehr löschbar: ${columns}.`,
   },
   publishing: {
     introduction:

@@ -7,7 +7,7 @@ const texts: StatementTexts = {
     title: "Prüfauszug für ein Audit",
     about:
       "Eine Datei belegt alle Zeilen an einem Tag, ihre Summen und alle Änderungen. Sie " +
-      "enthält eine Arbeitsmappe und die öffentlichen Werte aller früheren Einträge.",
+      "enthält eine Arbeitsmappe und die nicht privaten Werte aller früheren Einträge.",
     exportFirst: "Exportieren Sie zuerst Ihre Einträge.",
     exportAdvice:
       "Eine Datei erhält die Einträge, ihre privaten Werte und die Anhänge. Nach dem Austritt " +

@@ -15,7 +15,7 @@ const texts = {
       "administrators if it has none.",
     notice:
       "This log is the word of the operator of this node, and no proof. It leaves out other " +
-      "nodes, copies in PostgreSQL and public columns.",
+      "nodes, copies in PostgreSQL and columns that are not private.",
     rules: (days: string, zone: string): string =>
       `It joins repeats within ten minutes, and keeps a read for ${days} days. Times are in ${zone}.`,
     begins: (day: string): string => `It begins on ${day}.`,

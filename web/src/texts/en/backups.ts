@@ -2,42 +2,42 @@
 // English texts of backups.  The first page does not load them.
 import en from "../en";
 
-const ASK_OPERATOR = "Download one now, and tell the person who runs this node.";
+const ASK_OPERATOR = "Download one now, and tell the person who runs this server.";
 
 const texts = {
   backups: {
     title: "Backups",
-    last: (time: string): string => `The last backup that has left this node is from ${time}.`,
-    none: "No backup has left this node yet.",
+    last: (time: string): string => `The last backup that has left this server is from ${time}.`,
+    none: "No backup has left this server yet.",
     about:
-      "A downloaded backup has all data and keys of this node. Only its recovery sheet " +
+      "A downloaded backup has all data and keys of this server. Only its recovery sheet " +
       "opens the file.",
     alone: (count: number): string =>
       `${count} private ${count === 1 ? "value has" : "values have"} no second copy.`,
     sinceBackup: (time: string): string => `The last backup (${time}) has only the earlier ones.`,
-    aloneAdvice: "Private values are lost if this node’s disk fails. Make a backup.",
+    aloneAdvice: "Private values are lost if this server’s disk fails. Make a backup.",
     problems: {
-      missing: ["This node has no backup.", "If its disk fails, all that only it has is lost."],
+      missing: ["This server has no backup.", "If its disk fails, all that only it has is lost."],
       old: ["The last backup is old.", ASK_OPERATOR],
       new_sheet: [
         "The new recovery sheet does not open the last backup.",
         "Keep the old recovery sheet, and download a new backup.",
       ],
       no_key: [
-        "This node cannot make backups.",
+        "This server cannot make backups.",
         "The person who runs it must enter the code of its recovery sheet once.",
       ],
       failed: ["The daily backup has failed.", ASK_OPERATOR],
-      damaged: ["The last backup lacks damaged files.", "Tell the person who runs this node."],
+      damaged: ["The last backup lacks damaged files.", "Tell the person who runs this server."],
       corrupt: ["The stored backups are damaged.", ASK_OPERATOR],
       behind: ["The latest changes have not reached the backups.", ASK_OPERATOR],
       not_sending: [
         "Nothing is being sent to the backups.",
-        "Ask the person who runs this node to run “jotchain backups run”, which starts them again.",
+        "Ask the person who runs this server to run “jotchain backups run”, which starts them again.",
       ],
       shared: [
-        "A copy of this node writes to the same backups.",
-        "Tell the person who runs this node.",
+        "A copy of this server writes to the same backups.",
+        "Tell the person who runs this server.",
       ],
     },
     download: "Download a backup",
@@ -46,11 +46,11 @@ const texts = {
     keep:
       "Keep the file apart from the recovery sheet. Delete older ones, because they keep " +
       "erased values.",
-    lacksFiles: "It lacks files that are damaged on the node, so keep the older ones.",
+    lacksFiles: "It lacks files that are damaged on the server, so keep the older ones.",
     failed: "No backup was saved.",
     incomplete: "The download was interrupted. Try again.",
     forbidden:
-      "Only an admin or a manager of this node's organisation can download one, after " +
+      "Only an admin or a manager of this server's organisation can download one, after " +
       "signing in with their own wallet.",
     help: "How backups work",
   },

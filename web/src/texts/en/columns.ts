@@ -43,7 +43,7 @@ const texts = {
       remove: "Remove the column",
     },
     renameAffectsPrograms:
-      "Programs use this network through service accounts. If the name of the column changes in the API, they can still write it, but must read and filter by the new name. Tell their developers first.",
+      "Programs work here through service accounts. If the name of the column changes in the API, they can still write it, but must read and filter by the new name. Tell their developers first.",
     renameTable: "Rename the table",
     recordName: "Name of one record",
     tableNamesStay: "Programs keep using the present names.",
@@ -63,7 +63,8 @@ const texts = {
     needsStep:
       "No step leads to a new choice yet, so nobody can change a record to it. Add a step on the page Rights afterwards.",
     needsRight: "A role that changes only some columns gets this one on the page Rights.",
-    choicesStay: "The list of choices is public and permanent, so put no person’s name into it.",
+    choicesStay:
+      "The list of choices is permanent and not private, so put no person’s name into it.",
     length: "Most characters",
     badLength: "Type a whole number of characters, such as 200.",
     shorter: "Present values may be longer, so the next step checks them.",
@@ -88,7 +89,7 @@ const texts = {
       ["EDATE([Issued on], 12)", "A date, twelve months later."],
       ['DATEDIF([Born on], TODAY(), "Y")', "Whole years between two dates."],
     ],
-    isPublic: "The formula is public. A result is private if it uses a private column.",
+    isPublic: "The formula is not private. A result is private if it uses a private column.",
     marks: {
       withheld: "uses hidden values",
       erased: "uses erased values",

@@ -18,14 +18,15 @@ const texts = {
     registerName: "Name of the register",
     listName: "Name of the table",
     privateAdvice:
-      "Keep personal data private, so that it can be erased. Keys and references must be public. " +
-      "So is a list of choices: for people, choose the type “Table of names” or “Text”.",
+      "Keep personal data private, so that it can be erased. Keys and references are not private. " +
+      "Nor is a list of choices: for people, choose the type “Table of names” or “Text”.",
     adjust: "Adjust",
+    shownTable: "Table",
     leaveTableOut: "Leave this table out",
     isLeftOut: "is left out",
     badPlace: "That choice gives no table.",
     takeBack: "Take back the last choice",
-    isHeader: "It names the columns, and becomes public:",
+    isHeader: "It names the columns, and is not private:",
     isRecord: "It is a record:",
     rules: {
       title: "Rights and history",
@@ -100,7 +101,7 @@ const texts = {
     trail: {
       title: "Audit trail",
       introduction:
-        "Each change stays in the history with its author, its time and its public values.",
+        "Each change stays in the history with its author, its time and what is not private.",
       history: "Also keep earlier private values",
       howLong: "For how long",
       untilErased: "Until they are erased",
@@ -118,7 +119,6 @@ const texts = {
       locks: "A signed record cannot be changed until the sign-off is withdrawn",
     },
     access: "Who may write and read",
-    everyoneReads: "All participants can read the public columns.",
     role: "Role of those who write",
     ownRoles: "Different roles for some tables",
     ownRolesAdvice: "Tables with the same role form a group. An empty field means the role above.",
@@ -133,25 +133,24 @@ const texts = {
       read: "Reads private columns",
     },
     you: "you",
-    thisNode: "this node",
+    thisNode: "the server",
     organisation: "organisation",
     tooManyRoles: ({name, count, limit}: Values): string =>
       `${name} would have ${count} roles, and the limit is ${limit}. Each table with private ` +
       "columns needs one for reading. Leave out tables, or first take roles away under " +
-      "“People and nodes”.",
+      "“People and roles”.",
     managersGive:
       "In an organisation, a manager passes these roles on to its staff and its node, " +
       "under Organisations. If you manage yours, you and this node can write and read at once.",
-    whatIsPublic: "What becomes public",
-    publicAdvice:
-      "All participants can read these columns and all headings, and nobody can erase them. " +
-      "The other columns are private.",
-    confirmPublic: "These columns may be public permanently",
+    whatIsPublic: "What is not private",
+    publicAdvice: "The other columns are private, but no heading is.",
+    confirmPublic: "These columns will never be private",
     confirmLists: ", and so may these lists",
-    listsArePublic: "These lists of choices become public too, so they should not name people.",
+    listsArePublic:
+      "These lists of choices are not private either, so they should not name people.",
     listTable:
       "The list of this drop-down becomes a table. Its names are private and can be erased. " +
-      "Other tables refer to them by a public number.",
+      "Other tables refer to them by a number that is not private.",
     leftBehind: "Check how this sheet is read.",
     create: "Create and import",
     propose: "Propose the register",
@@ -160,14 +159,14 @@ const texts = {
     nameTaken: "A register with this name exists. Choose another name.",
     cannotCreate:
       "This register cannot be made. Rename its tables, leave some columns out, or " +
-      "make some public.",
+      "make fewer private.",
     sheetTooLarge: ({sheets, columns}: Values): string =>
       `The table ${sheets} is too large with its ${columns} columns. A table can have 128, of ` +
-      "which 64 are private, or fewer with long names. Leave some out, or make some public.",
+      "which 64 are private, or fewer with long names. Leave some out, or make fewer private.",
     groupTooLarge: ({sheets, columns}: Values): string =>
       `The linked tables ${sheets} are too large with their ${columns} columns. Two linked tables ` +
       "can have about 70 private columns, and each further one costs 5. Give a column that " +
-      "refers to another table the type Text, leave some columns out, or make some public.",
+      "refers to another table the type Text, leave some columns out, or make fewer private.",
     hasParts: (count: number): string =>
       `Because of its size, the register is saved in ${count} parts. Choose the references ` +
       "between its tables now: a later one can only lead to a table of the same part.",
@@ -181,9 +180,9 @@ const texts = {
     registerTooLarge:
       "These tables are too large for one register. Leave out tables or columns under “Adjust”.",
     tooManySheets: ({limit}: Values): string =>
-      `A register of this network can take ${limit} sheets of a file. The others are left out.`,
+      `A register can take ${limit} sheets of a file. The others are left out.`,
     isFull: "The register is full.",
-    fullAdvice: "With this change, it would be larger than this network allows.",
+    fullAdvice: "With this change, it would be too large.",
     whereToSwitch: "Under “Change the register”, an admin can allow larger registers.",
     largerRegisters: "Larger registers",
     error: (line: number, message: string, text: string): string =>
@@ -209,7 +208,7 @@ const texts = {
     change: "Change the register",
     version: (version: number): string => `Version ${version}`,
     notDeclared:
-      "Only a developer can change this contract, because it does not declare its columns.",
+      "Only a developer can change this register, because it does not declare its columns.",
     newName: "Name of the column",
     decimals: "Decimals",
     choices: "Choices, one in each line",
@@ -274,7 +273,6 @@ const texts = {
       "Everyone types and reads the times of this register in it, with its summer time. " +
       "Saved times keep their moment, and days do not change.",
     menuGroup: "Group in the menu",
-    shownTables: {label: "Tables shown", all: "All tables", groups: "Groups", tables: "Tables"},
     viewsAndChecks: "Views and checks",
     removeView: "Remove the view",
     removeCheck: "Remove the check",
@@ -305,12 +303,12 @@ const texts = {
       number: (number: number): string => `Condition ${number}`,
       remove: (number: number): string => `Remove condition ${number}`,
       secretText: (column: string): string =>
-        `${column} is a private text, and a condition is public, so it cannot name a value.`,
+        `${column} is a private text, and a condition is not private, so it cannot name a value.`,
       makeChoice:
         "To compare it, first choose “Change the type” in the menu of that column, and make it a choice. The column can stay private.",
       noSecrets:
-        "All conditions must hold. They are public, so a private column is compared only with a choice, zero or today. A calculated number can also have a limit.",
-      onlyPublic: "All conditions must hold. They can use only public columns.",
+        "All conditions must hold. They are not private, so a private column is compared only with a choice, zero or today. A calculated number can also have a limit.",
+      onlyPublic: "All conditions must hold. They cannot use private columns.",
     },
     view: {
       name: "Name of the view",
@@ -323,10 +321,10 @@ const texts = {
       month: (label: string): string => `${label}, by month`,
       year: (label: string): string => `${label}, by year`,
       propose: "Add a view to the register",
-      isPublic: "Everyone gets this view. Its name and the values of its filters become public.",
+      isPublic: "Everyone gets this view. Its name and the values of its filters are not private.",
     },
     refusals: {
-      no_upgrade: "This node has no newer version of the template of this register.",
+      no_upgrade: "The server has no newer version of the template of this register.",
       template_edited:
         "The upgrade cannot keep these edits of the template. A + marks a statement of your source, and a - one that it lacks. Undo them, or let a developer make them in the new template.",
       template_conflict:
@@ -340,10 +338,10 @@ const texts = {
         "A pattern has one number such as {0000}, can have one {year}, and has at most 40 bytes.",
       view_taken: "Another view has this name. Choose another name.",
       bad_condition: "Complete each condition.",
-      private_condition: "A check can use only public columns.",
+      private_condition: "A check cannot use private columns.",
       private_literal:
-        "A view for everyone is public permanently, so it cannot name a private value. Remove that filter, or save the view only for yourself.",
-      bad_time_zone: "The node does not know this time zone. Choose a place nearby.",
+        "A view for everyone is never private, so it cannot name a private value. Remove that filter, or save the view only for yourself.",
+      bad_time_zone: "The server does not know this time zone. Choose a place nearby.",
       no_choice: "The column no longer has this choice.",
       choice_taken: "Another choice has or had this name. Choose another one.",
       last_choice: "At least one choice must remain.",
@@ -427,7 +425,7 @@ const texts = {
       title: "Change the type",
       steps: ["New type", "Conversion", "Last step"],
       newType: "New type",
-      onlyPublic: (type: string): string => `${type}, but public`,
+      onlyPublic: (type: string): string => `${type}, but not private`,
       onlyPrivate: (type: string): string => `${type}, but private`,
       oldLabel: (label: string): string => `${label.slice(0, 70)} (old)`,
       isRequired: (label: string): string => `${label.slice(0, 50)} needs a value`,
@@ -469,10 +467,9 @@ const texts = {
         "The conversion must save each record. First correct these, or switch off “Required” in " +
         "the menu of the empty column, or remove the check under “Change the register”.",
       cannotBeUndone: "What cannot be undone",
-      becomesPublic: "The private values of this column become public permanently.",
+      becomesPublic: "The values of this column will never be private again.",
       whoReads:
-        "All participants can then read them, also those who join later. Nobody can erase them " +
-        "again, not even if a person asks for it.",
+        "That includes those who join later, and holds even if a person asks for an erasure.",
       samples: "For example:",
       duplicate: "Another record has the same value.",
       duplicateAdvice: "Each value may occur only once. Give one of these records a new one.",
@@ -489,10 +486,10 @@ const texts = {
       effects: {
         keepsDate: (next: string): string =>
           `The next number is ${next}, and the date in it stays in all later ones.`,
-        givesNumbers: "The numbers are public and unique. Each new record gets the next one.",
+        givesNumbers: "The numbers are unique, and not private. Each new record gets the next one.",
         choicesArePublic:
-          "The list of choices becomes public. The value of each record stays private.",
-        staysInBlocks: "The values were public, so old blocks and the history keep them.",
+          "The list of choices is not private. The value of each record stays private.",
+        staysInBlocks: "The values were not private, so the history keeps them.",
         losesUnique: "Two records can then have the same value, because it is private.",
         losesDefault: "New records no longer get a value by default.",
         losesSignOffs: (count: string): string => `Signed records lose their sign-offs: ${count}.`,

@@ -16,10 +16,17 @@ const texts = {
   },
   forms: {
     value: "Value",
-    optional: "optional",
+    required: "required",
+    notPrivate: "not private",
     private: "private",
-    publicAdvice:
-      "What is not marked as private can be read by all participants, and can never be deleted.",
+    permanent: (readers: string): string =>
+      `${readers} can read what is not private, and nobody can erase it.`,
+    readers: {
+      colleagues: "All colleagues",
+      signedIn: "Everyone who can sign in",
+      organisations: "All organisations",
+      anyone: "Anyone with the link",
+    },
     keepHidden: "Leave it empty to keep it as it is.",
     choose: "Choose",
     otherId: "Another ID",
@@ -66,12 +73,12 @@ const texts = {
     you: "you",
     before: "Before:",
     isKept: "This is kept.",
-    introduction: "This is everything that can be done on this network. Each function has a form.",
-    searchFunctions: "Search functions",
-    function: "Function",
+    introduction: "This is everything that can be done here. Each action has a form.",
+    searchFunctions: "Search actions",
+    function: "Action",
     about: "About",
     whoMay: "Who may use it",
-    everyMember: "Every participant",
+    everyMember: "Everyone",
     version: "Version",
     uses: "Uses",
     willSign: "What you will sign",
@@ -115,7 +122,7 @@ const texts = {
     inHistoryUntil: (day: string) => `Deleted, but in the history until ${day}`,
     only: (labels: string) => `Only ${labels}`,
     whatStays: "What stays, and why",
-    publicValues: "The ID and other public values",
+    publicValues: "The ID and other values that are not private",
     publicValuesStay:
       "The ledger keeps them permanently. Without the private values, only somebody with " +
       "another list can tell what they stood for.",
@@ -146,18 +153,18 @@ const texts = {
     withdraws: "A withdrawn certificate is no longer valid. Publish its site again afterwards.",
     notErased: "You cannot erase the private values of these records, so they stay:",
     copies: "Copies that others saved",
-    copiesStay: "The network cannot delete exports, backups or printouts. Delete any you have.",
+    copiesStay: "The register cannot delete exports, backups or printouts. Delete any you have.",
     erase: "Erase…",
     eraseTitle: (name: string) => `Erase the data of ${name}?`,
     linkedStay:
       "Linked records and certificates keep their values. To erase those too, tick the rows " +
       "in the table, and choose Erase with all linked records under More actions.",
     eraseEffect: (day: string) =>
-      `All offices remove the private values from their computers on ${day}. Until then the ` +
+      `The private values are removed everywhere on ${day}. Until then the ` +
       `history and earlier days show them, so you can enter them again after a mistake.`,
     untick: "Untick what you must keep",
     onlyEarlier: (label: string) =>
-      `${label}: only its earlier private values. The column is public now, so its value stays.`,
+      `${label}: only its earlier private values. The column is no longer private, so its value stays.`,
     eraseTicked: "Erase the data",
     nothingTicked: "Nothing is ticked.",
     erased: (key: string) => `Erased data of ${key}`,

@@ -119,7 +119,7 @@ const texts = {
       onlyHere: "This browser keeps the view for you.",
       leftOut: "The view leaves out the search.",
       forMeOnNode: "Only I, in any browser",
-      onNode: "The node keeps your own view, because it filters a private column.",
+      onNode: "The server keeps your own view, because it filters a private column.",
       erasable: "When the value of a filter is erased, the view loses that value and its name.",
       needsPrivate: "This view selects its records by private values, so it cannot show you any.",
       remove: "Remove this view",

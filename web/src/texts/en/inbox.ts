@@ -14,7 +14,7 @@ const texts = {
     start: "Upgrade",
     switchFirst: "The new version needs protocol version 4. This page continues after the switch.",
     onlyNode: (tables: string): string =>
-      `Only this node gets the role that reads all of ${tables}.`,
+      `Only the server gets the role that reads all of ${tables}.`,
     otherNodes: "Give it also to each other node at which people work, but to no person.",
   },
   inbox: {
@@ -93,8 +93,7 @@ const texts = {
         `Received on ${received}, expired on ${day}.`,
     },
     similarIn: (columns: string): string => `matches ${columns}`,
-    public: (columns: string): string => `Becomes public: ${columns}.`,
-    publicEffect: "All participants can read that, and nobody can erase it.",
+    public: (columns: string): string => `Not private: ${columns}.`,
     published: (columns: string): string => `Can be published: ${columns}.`,
     viewIsOn: (view: string): string =>
       `Anybody can read that once it appears in the view “${view}”.`,

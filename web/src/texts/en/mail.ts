@@ -6,14 +6,14 @@ const texts = {
   mail: {
     title: "Daily mail",
     about:
-      "If records wait for you, this node can tell you by mail once a day. The mail has " +
+      "If records wait for you, this server can tell you by mail once a day. The mail has " +
       "only counts and links.",
     noViews: "No view of this register calls for attention yet, so no mail will come for now.",
     address: "Mail address",
-    addressHint: "It stays on this node, and is not written into the ledger.",
+    addressHint: "It stays on this server, and is not written into the ledger.",
     sendCode: "Send a code",
     wrongAddress: "Enter one address such as anna@example.org, without accents.",
-    limit: "The node has sent too many codes today, or its list is full. Try again tomorrow.",
+    limit: "The server has sent too many codes today, or its list is full. Try again tomorrow.",
     almostDone: "Confirm that the address is yours.",
     code: "Code from the mail",
     codeHint: (address: string): string =>
@@ -26,13 +26,14 @@ const texts = {
       `On each day on which records wait for you, a mail goes to ${address}.`,
     useLanguage: "Send it in English",
     end: "End the daily mail",
-    failing: "This node cannot send mail at the moment.",
+    failing: "This server cannot send mail at the moment.",
     tellOperator: "It keeps trying. If this lasts, tell the person who runs it.",
     refused: "The mail server has not accepted the last mail for you.",
-    checkAddress: "Check the address. If it is right, tell the person who runs this node.",
-    otherOrganisation: "This node sends mail only to its own organisation. Ask at a node of yours.",
-    off: "This node sends no mail.",
-    howToSetUp: "How its operator sets that up",
+    checkAddress: "Check the address. If it is right, tell the person who runs this server.",
+    otherOrganisation:
+      "This server sends mail only to its own organisation. Ask at a server of yours.",
+    off: "This server sends no mail.",
+    howToSetUp: "How to set that up",
     summary: (subscribers: number, sent: number): string =>
       `${subscribers} subscribed, ${sent} sent since the start`,
     fails: "Fails",

@@ -84,7 +84,7 @@ const texts = {
       "about your roles, and can revoke the wallet.",
     isStaff: (name: string) => `Your wallet belongs to ${name}`,
     inviter: "the person who invited you",
-    maySendLink: "That person finds your request under “People and nodes”, or with this link.",
+    maySendLink: "That person finds your request under “People and roles”, or with this link.",
     revoked: (day: string) =>
       `Since ${day}, your wallet is revoked or your organisation is ` +
       "suspended. Ask a manager of your organisation.",
@@ -165,6 +165,8 @@ const texts = {
     },
     effects: {
       create: "The organisation lets its staff in and gives them its roles, without an admin.",
+      getsEarlier:
+        "It gets all values that are not private, also earlier and deleted ones, and can keep them.",
       guard: (name: string) =>
         `One admin alone can then no longer give such a role, and ${name} cannot give it.`,
       grant: "A role that the organisation loses no longer counts for its staff.",
@@ -235,7 +237,7 @@ const texts = {
     accept: "Others may read what I enter here.",
     notAccepted: "Nothing was sent. First accept that the readers have changed.",
     nowPublic: (version: number, fields: string) =>
-      `These fields were private in version ${version} of this function, and are now public: ` +
+      `These fields were private in version ${version} of this function, and are no longer private: ` +
       `${fields}.`,
     stored: (names: string) => `The private values of this record are only for ${names}.`,
     belongsTo: (name: string) => `This record belongs to ${name}.`,

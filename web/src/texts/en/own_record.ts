@@ -17,7 +17,7 @@ const texts = {
     hasWallet: "The wallet of this person is in the record.",
     longKey: "The key of this record cannot name a wallet, because it has more than 64 characters.",
     named: (key: string): string => `Your wallet gets the name “${key}”.`,
-    whyNamed: "All participants see the name of a wallet, so it is the key of your record.",
+    whyNamed: "The name of a wallet is not private, so it is the key of your record.",
     legend: "Own record",
     opens: "The wallet is entered in this record. Make sure that it belongs to this person.",
     replaces: (name: string): string =>

@@ -20,17 +20,18 @@ const texts = {
     whereTo: "Where do the rows go?",
     byHeadings: "To the table that the headings fit",
     tables: "Tables",
-    otherActions: "Other actions, once for each row",
+    otherActions: "Other actions",
+    whatToDo: "What is done with each row?",
     whichTable: (file: string) => `Which table is ${file} for?`,
     whichTableAdvice:
-      "Its headings do not settle this. In a wrong table, values can become public.",
+      "Its headings do not settle this. In a wrong table, values can lose their privacy.",
     fit: (table: string, count: number, all: number) => `${table} (headings: ${count} of ${all})`,
     goOn: "Continue",
-    becomePublic: "These texts become public.",
+    becomePublic: "These texts will not be private.",
     drop: "Drop a CSV file here, or a workbook",
     dropAdvice: "A workbook is an .xlsx or .ods file. One row should name the columns.",
     sentToNode:
-      "Your node reads the whole file, also the columns that you leave out, and keeps nothing.",
+      "The server reads the whole file, also the columns that you leave out, and keeps nothing.",
     unreadable: (_code: string, message: string) => message,
     refusedSize: "The node, or a proxy before it, refuses a file of this size. Split it.",
     sheet: "Sheet",
@@ -73,8 +74,7 @@ const texts = {
     column: (number: number) => `Column ${number}`,
     columnBecomes: (name: string) => `${name} becomes`,
     private: "Private",
-    public: "Public",
-    publicAdvice: "All participants can read public values, and nobody can erase them.",
+    public: "Not private",
     encoding: (name: string) => `The file is in ${name}.`,
     purpose: {
       question: "What are the rows of this file?",
@@ -207,18 +207,18 @@ const texts = {
       side_by_side: ({range}: Values) => `Do the columns beside ${range} belong to this table?`,
       stacked_tables: ({range}: Values) =>
         `An empty row parts ${range} from other rows. Are they one table?`,
-      rival_headers: () => "Which row names the columns? These names become public.",
+      rival_headers: () => "Which row names the columns? These names will not be private.",
       odd_numbering: () => "The row numbers the columns.",
       numbering_rows: ({rows}: Values) =>
         `These rows number the columns, and are left out: ${rows}.`,
       possible_key: ({label}: Values) =>
-        `Shall ${label} be the key? It then is public permanently. ` +
+        `Shall ${label} be the key? It then is never private. ` +
         "Otherwise it stays private, and the records get running numbers.",
       personal_key: ({label}: Values) =>
         `The numbers in ${label} may identify people. Shall they be the key nevertheless? ` +
-        "They then are public permanently.",
+        "They then are never private.",
       doubtful_reference: ({label, table}: Values) =>
-        `Do the values in ${label} mean the records of ${table}? They then are public permanently.`,
+        `Do the values in ${label} mean the records of ${table}? They then are never private.`,
       sibling_sheets: ({sheets}: Values) =>
         `The sheets ${sheets} have the same columns. Shall they become one table? ` +
         "It gets a column for the name of the sheet, and no formulas or drop-downs.",
@@ -270,7 +270,7 @@ const texts = {
       rounded_cells: ({label, count, row, decimals}: Values) =>
         `Cells of ${label} are rounded to ${decimals} decimals: ${count}, the first in row ${row}.`,
       doubtful_key: ({columns}: Values) =>
-        `The key (${columns}) does not look like an id, and becomes public permanently.`,
+        `The key (${columns}) does not look like an id, and will never be private.`,
       required_for_room: () =>
         "Columns without an empty cell are required, because that many optional ones do not fit.",
       no_register: ({contract}: Values) => `No register “${contract}” with tables is in use.`,
@@ -500,7 +500,7 @@ const texts = {
       design: [
         "Make or change a register",
         "Choose New register, and drop a spreadsheet. Its tables can also join a register that exists.",
-        "Look at the tables, answer any questions, and confirm what becomes public. Adjust has the rest.",
+        "Look at the tables, answer any questions, and confirm what is not private. Adjust has the rest.",
         "For views, checks and further tables, choose More and Change the register above a table.",
       ],
       columns: [
@@ -531,7 +531,7 @@ const texts = {
         "Answer a data request",
         "Open the record and choose All data under More.",
         "Export it, or delete the private values.",
-        "Public values stay permanently, so never type a name into a public field.",
+        "What is not private stays permanently, so never type a name into such a field.",
       ],
     },
     saving: "Saving",

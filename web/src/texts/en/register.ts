@@ -77,9 +77,9 @@ const texts = {
     onRecord: (verb: string): string => `Open a record, or tick several, and choose “${verb}”`,
     deleteTitle: (what: string): string => `Delete ${what}?`,
     deleteEffect:
-      "A deleted record leaves its table. Its history stays, and shows its public values.",
+      "A deleted record leaves its table. Its history stays, and shows what is not private.",
     lastValues: "These were its last values.",
-    keptBriefly: "Nodes keep the private ones only for a limited time.",
+    keptBriefly: "The private ones are kept only for a limited time.",
     valuesStay: (years?: number): string =>
       years
         ? `The private values stay in the history for ${years} ${years === 1 ? "year" : "years"}, ` +
@@ -100,9 +100,7 @@ const texts = {
     erasedSince: (labels: string): string => `Erased since: ${labels}`,
     expiredSince: (labels: string): string => `No longer kept: ${labels}`,
     reasonForChange: "Reason for the change",
-    publicReason:
-      "All participants can read the reason, and it is permanent. Write no personal data here.",
-    privateReason: "The reason is private. It is for those who may read the private values.",
+    publicReason: "Write no personal data here.",
     eraseTitle: (what: string): string => `Erase private values of ${what}?`,
     erase: "Erase",
     sameValue: "All these records get the same value in it.",
@@ -119,8 +117,9 @@ const texts = {
     unavailable: "Actions that are not possible now",
     notPrinted: (count: string) => `Further rows that are not printed: ${count}`,
     olderNotPrinted: "Older changes are not printed.",
-    noneRefer: "None yet.",
-    noneOpen: "None that your roles open.",
+    add: "Add",
+    details: "Details",
+    changedTechnical: "changed technical columns",
     newType: "new type",
     formerName: (name: string): string => `then “${name}”`,
     tooManyToPrint: (max: string): string =>
@@ -156,7 +155,7 @@ const texts = {
     unknownOrganisation: (label: string): string =>
       `${label}: this organisation is unknown or suspended. Choose another one.`,
     unknownWallet: (label: string): string =>
-      `${label}: this person is unknown or no longer a participant. Choose another one.`,
+      `${label}: this person is unknown or revoked. Choose another one.`,
     readersChanged: (label: string): string =>
       `${label} gets other readers. Enter the value again, or empty it.`,
     readerMissing: (name: string): string =>
@@ -169,8 +168,7 @@ const texts = {
     carried: {
       gone: (label: string, entry: string): string =>
         `The register has changed, and ${label} no longer takes your entry “${entry}”. It will not be saved.`,
-      notPrivate: (label: string): string =>
-        `${label} is no longer private. All colleagues could read your entry, and nobody could erase it.`,
+      notPrivate: (label: string): string => `${label} is no longer private.`,
       moreReaders: "The register has changed, and more people could now read your entries.",
       saveAgain: "Check the form, and save again.",
     },

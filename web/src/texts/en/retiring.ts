@@ -64,9 +64,9 @@ const texts = {
       `All private values, files and reasons are erased, also those of deleted records, earlier versions and removed columns. All offices remove them from their computers on ${day}.`,
     whatStays: "What stays in the ledger permanently",
     publicStay: (table: string, columns: string): string =>
-      `The public values of ${table}: ${columns}`,
+      `What is not private in ${table}: ${columns}`,
     othersStay: [
-      "All that was public earlier, and public reasons",
+      "Earlier values and reasons that were not private",
       "The names of tables, columns, choices and views",
       "Who has changed which record, and when",
     ],

@@ -7,9 +7,9 @@ const texts = {
     introduction: "Who may see and change what. The rights of a person’s roles add up.",
     noTables: "There is no register yet whose rights can be set here.",
     needsVersion3: "Changing rights here needs protocol version 3.",
-    noSecret: "Public columns are no secret.",
+    noSecret: "Rights hide only private columns.",
     noSecretAdvice:
-      "Everyone in the network can get the keys, references and public columns of all records, even of those that their list leaves out. They can also read these rules, with the values in their conditions.",
+      "That includes keys, references, the records that a list leaves out, and these rules.",
     shownFor: "Show the rights of",
     allRoles: "All roles",
     matrix: "Roles and tables",
@@ -29,13 +29,13 @@ const texts = {
     sees: "Sees",
     seesAlso: "Also sees",
     everyoneSees: (columns: string): string =>
-      `These columns are public, so no right can hide them: ${columns}.`,
+      `These columns are not private, so no right can hide them: ${columns}.`,
     allPrivate: "All private columns",
     allColumns: "All columns",
     alsoLater: "including future ones",
     inAllRecords: "Without a condition, this holds for all records.",
     conditionIsPublic:
-      "Only in records that meet all conditions. What you enter in a condition becomes public permanently, so name no person.",
+      "Only in records that meet all conditions. What you enter in a condition is permanent and not private, so name no person.",
     addReading: "Add a rule for other records",
     changes: "Changes",
     onlyBySteps: (columns: string): string => `Only steps change ${columns}.`,
@@ -50,12 +50,12 @@ const texts = {
       tick: "Changes and takes steps only in records that meet the conditions above",
       without:
         "Without this tick, the role can change all records, even those that it does not see.",
-      inSource: "The source of the contract sets these conditions, and they stay.",
-      makePublic: (column: string): string => `Make ${column} public`,
+      inSource: "The source of the register sets these conditions, and they stay.",
+      makePublic: (column: string): string => `Make ${column} not private`,
       publicMeans:
-        "Every node checks a change, so it must see the column of the condition. Everyone in the network can then read its present and all later values, and nobody can erase them. The other columns stay as they are.",
+        "Its present and all later values are then not private. The other columns stay as they are.",
       staysPrivate: (column: string): string =>
-        `This needs a condition on public columns, and ${column} cannot become public. Choose another column.`,
+        `This needs a condition on columns that are not private, and ${column} must stay private. Choose another column.`,
       oneRule: "This works with only one rule that has conditions. Make a role for each rule.",
       notWholeRecords: "The conditions above do not limit these rights.",
     },
@@ -67,9 +67,9 @@ const texts = {
       `${name} can open further records of ${table} to themselves.`,
     selfGrantAdvice: (columns: string): string =>
       `One role sees records depending on ${columns}, and another may change that. Take one of these roles away.`,
-    nodeLacks: (tables: string): string => `This node may not read ${tables}.`,
+    nodeLacks: (tables: string): string => `The server may not read ${tables}.`,
     nodeLacksAdvice:
-      "So these rights show no private values here. An admin or a manager can let the node read them.",
+      "So these rights show no private values here. An admin or a manager can let the server read them.",
     holders: (role: string, names: string): string =>
       `The role ${role} is already held by ${names}.`,
     receivers: (role: string, names: string): string =>
@@ -99,9 +99,9 @@ const texts = {
       of: (column: string): string => `Steps of ${column}`,
       column: "Column with the status",
       next: "Continue",
-      mustBePublic: (column: string): string => `${column} must become public first.`,
+      mustBePublic: (column: string): string => `${column} must first stop being private.`,
       publicMeans:
-        "Every node checks a step, so it must see the status. Everyone in the network can then read the present and all later values of this column, and nobody can erase them. The other columns stay as they are.",
+        "Its present and all later values are then not private. The other columns stay as they are.",
       needsChoices:
         "The column is a text. It first gets a list of choices, made of its present values.",
       meaning: (column: string): string =>
@@ -143,11 +143,11 @@ const texts = {
     person: {
       access: {
         all: "Sees everything",
-        part: "Sees the public columns",
-        none: "Sees only the public columns",
+        part: "Sees what is not private",
+        none: "Sees only what is not private",
       },
       obstacles: {
-        node_lacks_role: "This node may not read the private values of this table.",
+        node_lacks_role: "The server may not read the private values of this table.",
         not_accepted:
           "The organisation’s values stay closed until a manager accepts the reading rights.",
         other_organisation: "This node opens the values of its organisation only to its own staff.",

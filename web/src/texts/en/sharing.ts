@@ -13,7 +13,7 @@ const texts = {
     add: "New service account",
     create: "Create and show the key",
     name: "Name of the program",
-    nameHint: "Everyone in the network sees it, and it cannot be changed.",
+    nameHint: "It is not private, and cannot be changed.",
     noName: "Enter the name of the program.",
     longName: "This name is too long. Shorten it.",
     usedName: "Another service account has this name.",
@@ -94,7 +94,7 @@ const texts = {
     waits: "Each entry waits on this node until a clerk accepts or rejects it.",
     optional: "optional",
     publicColumns: (columns: string): string =>
-      `Once an entry is accepted, all participants can read these columns permanently: ${columns}.`,
+      `Once an entry is accepted, these columns are not private, and cannot be erased: ${columns}.`,
   },
   publishing: {
     introduction:

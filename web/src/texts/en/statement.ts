@@ -8,7 +8,7 @@ const texts = {
     title: "Audit statement for an inspector",
     about:
       "One file proves all rows on a day, their totals and all changes. It has a workbook, " +
-      "and the public values of all earlier entries.",
+      "and all earlier values that are not private.",
     exportFirst: "Export your records first.",
     exportAdvice:
       "One file gets the records, their private values and the attached files. After you have " +

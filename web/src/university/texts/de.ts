@@ -83,7 +83,6 @@ const texts: UniversityTexts = {
         "Der Widerruf eines Zeugnisses ist endgültig. Die Website zeigt es bis zu ihrer " +
         "nächsten Aktualisierung als echt.",
     },
-    roleHints: {publisher: "Für Knoten: meldet Aktualisierungen der Website für Zeugnisse"},
     did: {
       register_student: "hat eine Person eingeschrieben",
       update_student: "hat die Daten einer Person korrigiert",
@@ -152,7 +151,7 @@ const texts: UniversityTexts = {
     cancelled: (student, course) => `${student} aus ${course} entfernt`,
     correctId: "ID ändern",
     newId: "Richtige ID",
-    idIsPublic: "Beide IDs bleiben im öffentlichen Verlauf.",
+    idIsPublic: "Beide IDs bleiben im Verlauf.",
     changeIdEffect: (name, id) => `${name} behält alle Kurse und Noten. Die ID ${id} wird frei.`,
     changedId: (id, newId) => `ID ${id} in ${newId} geändert`,
     partlyMoved: (id, newId) =>
@@ -182,7 +181,7 @@ const texts: UniversityTexts = {
     gradedMeanwhile: (name: string) => `${name} hat inzwischen eine andere Note gespeichert:`,
     keepTheirs: "Diese Note behalten",
     useMine: "Meine verwenden",
-    votesAdvice: "Jeder Teilnehmer hat eine Stimme. Sie ist öffentlich und unwiderruflich.",
+    votesAdvice: "Jede Person hat eine Stimme. Sie ist unwiderruflich und nicht privat.",
     propose: "Etwas vorschlagen",
     openVote: "Vorschlagen und dafür stimmen",
     voteFor: "Dafür stimmen",

@@ -36,7 +36,6 @@ const texts = {
         "Withdrawing a certificate cannot be undone. The website still shows it as genuine " +
         "until its next update.",
     },
-    roleHints: {publisher: "For nodes: reports updates of the website for certificates"},
     did: {
       register_student: "registered a student",
       update_student: "corrected a student",

@@ -31,12 +31,12 @@ const texts = {
     cancelled: (student: string, course: string) => `Removed ${student} from ${course}`,
     correctId: "Change ID",
     newId: "Right ID",
-    idIsPublic: "Both IDs stay in the public history.",
+    idIsPublic: "Both IDs stay in the history.",
     changeIdEffect: (name: string, id: string) =>
       `${name} keeps all courses and grades. The ID ${id} becomes free.`,
     changedId: (id: string, newId: string) => `Changed the ID ${id} to ${newId}`,
     partlyMoved: (id: string, newId: string) =>
-      `The ID is now ${newId}, but some courses still list ${id}. Move them under Functions.`,
+      `The ID is now ${newId}, but some courses still list ${id}. Move them under All actions.`,
     noGrade: "None yet",
     gradesSoFar: "Grades so far",
     gradeOf: (name: string) => `Grade of ${name}`,
@@ -61,7 +61,7 @@ const texts = {
     gradedMeanwhile: (name: string) => `${name} saved another grade meanwhile:`,
     keepTheirs: "Keep that grade",
     useMine: "Use mine",
-    votesAdvice: "One participant, one vote. A vote is public and cannot be taken back.",
+    votesAdvice: "One person, one vote. A vote is not private, and cannot be taken back.",
     propose: "Propose something",
     openVote: "Propose and vote for it",
     voteFor: "Vote for it",

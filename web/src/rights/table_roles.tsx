@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// Roles against tables.  On a phone, each role is a card.
+// What each role may do with one table.
 import type {JSX} from "preact";
 import {mayChangeColumns} from "../designer/column_tasks";
 import {hasProtocol3} from "../designer/columns";
 import {nameMember} from "../members/common";
-import {isPowerful, listUsedRoles} from "../members/roles";
+import {isForWork, isPowerful, labelRole, listUsedRoles} from "../members/roles";
 import {nameColumns, readTableRights, selectRights} from "../members/table_rights";
 import {hasPrivate} from "../state/descriptions";
 import {hasRole, isManager, me} from "../state/network";
@@ -40,7 +40,7 @@ function Holders({role}: {role: string}): JSX.Element {
 type CellProps = {table: string; lines: string[]; title: string; onEdit?: () => unknown};
 
 const Cell = ({table, lines, title, onEdit}: CellProps): JSX.Element => (
-  <td data-name={labelOf(table)}>
+  <td>
     {lines.length > 0 && <Lines lines={lines} />}
     {onEdit && mayEdit(table) ? (
       <Button
@@ -61,12 +61,12 @@ function RoleHeader({role}: {role: string}): JSX.Element {
   const mayGive = !isPowerful(role) && (hasRole("admin") || isManager(me.value?.organisation));
   return (
     <th scope="row">
-      {role || t.rights.everyone}
+      {role ? labelRole(role) : t.rights.everyone}
       {role && <Holders role={role} />}
       {role && mayGive && (
         <Button
           class="quiet"
-          label={t.rights.people.title(role)}
+          label={t.rights.people.title(labelRole(role))}
           onClick={() => showDialog(<PeopleSheet role={role} />)}
         >
           {t.rights.people.heading}
@@ -76,60 +76,47 @@ function RoleHeader({role}: {role: string}): JSX.Element {
   );
 }
 
-export function RightsMatrix({names}: {names: string[]}): JSX.Element {
+export function TableRoles({table}: {table: string}): JSX.Element {
   const words = t.rights;
-  const tables = names.map((table) => ({table, rights: readTableRights(table)}));
+  const rights = readTableRights(table);
   const rows = [...listUsedRoles(), ""]
-    .map((role) => ({
-      role,
-      cells: tables.map(({table, rights}) =>
-        listLines(table, selectRights(rights, [role]), [role]),
-      ),
-    }))
-    .filter(({role, cells}) => (role && !isPowerful(role)) || cells.flat().length > 0);
+    .map((role) => ({role, lines: listLines(table, selectRights(rights, [role]), [role])}))
+    .filter(({role, lines}) => (role && isForWork(role)) || lines.length > 0);
   return (
-    <div class="rights-matrix" role="region" aria-label={words.matrix} tabIndex={0}>
-      <table>
+    <div class="table-roles">
+      <table aria-label={words.matrix}>
         <thead>
           <tr>
             <th>{words.role}</th>
-            {tables.map(({table}) => (
-              <th dir="auto">{labelOf(table)}</th>
-            ))}
+            <th dir="auto">{labelOf(table)}</th>
           </tr>
         </thead>
         <tbody>
-          {rows.map(({role, cells}) => (
+          {rows.map(({role, lines}) => (
             <tr key={role}>
               <RoleHeader role={role} />
-              {tables.map(({table}, index) => (
-                <Cell
-                  table={table}
-                  lines={cells[index]}
-                  title={titleRights(role, table)}
-                  onEdit={
-                    role || cells[index].length > 0 ? () => showRoleSheet(role, table) : undefined
-                  }
-                />
-              ))}
+              <Cell
+                table={table}
+                lines={lines}
+                title={titleRights(role, table)}
+                onEdit={() => showRoleSheet(role, table)}
+              />
             </tr>
           ))}
         </tbody>
         <tbody>
           <tr>
             <th scope="row">{words.step.heading}</th>
-            {tables.map(({table, rights}) => (
-              <Cell
-                table={table}
-                lines={[...new Set(rights.steps.map(({column}) => nameColumns(table, [column])))]}
-                title={words.step.inTable(labelOf(table))}
-                onEdit={
-                  listStatusColumns(table).length > 0
-                    ? () => showDialog(<StatusSheet table={table} />)
-                    : undefined
-                }
-              />
-            ))}
+            <Cell
+              table={table}
+              lines={[...new Set(rights.steps.map(({column}) => nameColumns(table, [column])))]}
+              title={words.step.inTable(labelOf(table))}
+              onEdit={
+                listStatusColumns(table).length > 0
+                  ? () => showDialog(<StatusSheet table={table} />)
+                  : undefined
+              }
+            />
           </tr>
           <tr>
             <th scope="row">
@@ -138,11 +125,7 @@ export function RightsMatrix({names}: {names: string[]}): JSX.Element {
                 <a href="#members">{t.navigation.members}</a>
               </p>
             </th>
-            {tables.map(({table}) => (
-              <td data-name={labelOf(table)}>
-                {hasPrivate(table) ? <Holders role={`reads_${table}`} /> : words.everyone}
-              </td>
-            ))}
+            <td>{hasPrivate(table) ? <Holders role={`reads_${table}`} /> : words.everyone}</td>
           </tr>
         </tbody>
       </table>

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+// Each main screen says little, and fits a phone and a desktop, in English and in German.
+import {writeFileSync} from "node:fs";
+import {Tour} from "./budgets.js";
+import {defineButton, saveButton, setUpButtons} from "./button_steps.js";
+import {NO_END, addCertificate, setCertificateSite} from "./certificates.js";
+import {signIn, test} from "./fixtures.js";
+
+const MORE = /^(More|Mehr)$/;
+const CORRECT = /^(Correct|Korrigieren)$/;
+const CHANGE_IVO = /: Ivo Petrov$/;
+const NOT_ERASABLE = /nobody can erase|niemand kann es löschen/;
+
+const tick = (key) => (page) =>
+  page.locator("tr.record", {hasText: key}).getByRole("checkbox").check();
+
+/** The screens that each register has. */
+const listOfficeScreens = (register, table, key) => [
+  {name: "home", address: "home"},
+  {name: "table", address: `records/${table}`},
+  {name: "record", address: `records/${table}/${key}`},
+  {name: "people", address: "members"},
+  {name: "person", address: "members", open: [CHANGE_IVO]},
+  {name: "rights", address: "rights"},
+  {name: "change", address: `design/${register}`},
+  {name: "import", address: "import"},
+];
+
+test.describe(() => {
+  test.use({nodeScript: "licence_register.py"});
+
+  test("the usual register, with a button and certificates", async ({office}) => {
+    await addCertificate(office, "Licences", "Licence", ["Holder → Name (private)"], NO_END);
+    await setCertificateSite(office, "licences");
+    await setUpButtons(office, "licences");
+    await defineButton(office, "licences", {name: "Renew", set: {Issued: "EDATE(Issued, 12)"}});
+    await saveButton(office);
+    await new Tour(office, "usual").visit([
+      ...listOfficeScreens("licensing", "holders", "H010"),
+      {
+        name: "add",
+        address: "records/holders",
+        open: [/^(Add holder|Holder anlegen)$/],
+        warning: NOT_ERASABLE,
+      },
+      {name: "correct", address: "records/holders/H010", open: [CORRECT]},
+      {name: "licence", address: "records/licences/L010"},
+      {
+        name: "erase",
+        address: "records/holders/H010",
+        open: [MORE, /^(Erase private values|Private Werte löschen)$/],
+        warning: /also erases|löscht auch|changes totals|ändert Summen/,
+      },
+      {
+        name: "delete",
+        address: "records/fees/F010",
+        open: [MORE, /^(Delete|Löschen)$/],
+        warning: /stay in the history|im Verlauf/,
+      },
+      {name: "button", address: "records/licences", open: [tick("L010"), "Renew"]},
+      {name: "column", address: "records/holders", open: [/^(Add a column|Spalte hinzufügen)$/]},
+      {
+        name: "certificate",
+        address: "design/licensing",
+        open: [
+          (page) => page.locator("main select").first().selectOption("licences"),
+          /(certificate|Zertifikat).*: /,
+        ],
+        warning: /cannot be removed|nicht mehr von seiner|QR|Without a|Ohne /,
+      },
+      {name: "certificates", address: "certified/licences"},
+      {name: "role", address: "rights", open: [/: .*[Cc]lerk.* (in|bei) /]},
+      {name: "invite", address: "members", open: [/^(Invite a colleague|.* einladen)$/]},
+      {name: "new", address: "design"},
+      {name: "settings", address: "settings"},
+    ]);
+  });
+});
+
+test.describe(() => {
+  test.use({nodeScript: "licensing_office.py"});
+
+  const PLACES = "harbour market school garden library museum bridge depot pool forest canal stage";
+  const TABLES = PLACES.split(" ")
+    .flatMap((place) =>
+      ["permits", "leases", "repairs", "grants", "audits"].map((thing) => `${place}_${thing}`),
+    )
+    .slice(1);
+  const writeTable = (name, link) => `collection ${name} title "{name}", keep history {
+    key id: string(1..64) label "ID"; name: private string(1..100); ${link}
+    create, update, delete by clerk; erase by officer;
+  }`;
+
+  test("a register with 60 tables", async ({page, usualRegister: node}) => {
+    const linked = TABLES.map((name) => writeTable(name, "citizen?: ref citizens;"));
+    const source = ["contract town version 1;", writeTable("citizens", ""), ...linked].join("\n");
+    writeFileSync(`${node.folder}/town.jot`, source);
+    await node.cli("contract", "register", "town.jot");
+    const roles = ["clerk", ...["citizens", ...TABLES].map((name) => `reads_${name}`)].join();
+    await node.cli("roles", "Ivo Petrov", "--give", roles);
+    await node.cli("roles", "Anna Lindqvist", "--give", `${roles},officer`);
+    await node.cli("submit", "create_citizen", "id=C1", "name=Marian Holt");
+    await node.cli("submit", "create_pool_permit", "id=P1", "name=Diving", "citizen=C1");
+    await signIn(page, node);
+    await new Tour(page, "sixty").visit(listOfficeScreens("town", "citizens", "C1"));
+  });
+});
+
+test.describe(() => {
+  test.use({nodeScript: "faculty_office.py"});
+
+  test("a student and a teacher", async ({browser, usualRegister: node}) => {
+    const wallets = Object.entries(await node.get("/v1/state/wallets"));
+    const findWallet = (name) => wallets.find(([, one]) => one.name === name)[0];
+    const submit = (...words) => node.cli("submit", ...words);
+    await node.cli("roles", "Ines Duarte", "--give", "student", "--take", "teacher,senate");
+    await node.cli("roles", "Anna Lindqvist", "--give", "registrar,teacher");
+    const [account, teacher] = ["Ines Duarte", "Ivo Petrov"].map(findWallet);
+    await submit(
+      "create_student",
+      "id=S1",
+      "name=Ines Duarte",
+      "department=Physics",
+      `account=${account}`,
+    );
+    for (const [id, name] of Object.entries({C1: "Algebra", C2: "Thermodynamics"})) {
+      await submit(
+        "create_course",
+        `id=${id}`,
+        `name=${name}`,
+        "department=Physics",
+        `teacher=${teacher}`,
+      );
+    }
+    await submit("enrol_student", "course=C1", "student=S1");
+    const result = `records/results/${encodeURIComponent('["C1","S1",1]')}`;
+    const tours = {
+      "Ines Duarte": [
+        {name: "home", address: "home"},
+        {name: "own", address: "records/students/S1"},
+        {name: "courses", address: "records/courses"},
+        {name: "course", address: "records/courses/C2"},
+        {
+          name: "enrol",
+          address: "records/courses/C2",
+          open: [/^(Enrol|Belegen|Anmelden|Einschreiben)$/],
+        },
+        {name: "result", address: result},
+      ],
+      "Ivo Petrov": [
+        {name: "home", address: "home"},
+        {name: "course", address: "records/courses/C1"},
+        {name: "results", address: "records/results"},
+        {name: "grade", address: result, open: [CORRECT]},
+      ],
+    };
+    for (const [name, screens] of Object.entries(tours)) {
+      const page = await browser.newPage();
+      await signIn(page, {...node, walletFile: `${node.folder}/${name}.jwe`});
+      await new Tour(page, name === "Ivo Petrov" ? "teacher" : "student").visit(screens);
+    }
+  });
+});
