@@ -37,7 +37,7 @@ set(share_3
     office_cell_states office_tabs office_texts office_type_change office_week office_wide_register
     organisation_asks_again own_organisation page_verify private_columns rights_page sharing three_organisations
     further_server split_changes
-    linked_certificates linked_search page_key_sizes second_year who_has_read writing_rights)
+    linked_certificates linked_search page_key_sizes second_year who_has_read writing_rights page_budgets plain_page)
 set(share_4
     # Libraries, keys and proofs
     client_js_types clients_files clients_organisations clients_sign_offs final_receipt keys_jwks libraries_install

@@ -326,7 +326,7 @@ def visit_on_a_phone():
     page.click("S004")
     page.see("Medieval History hidden")
     assert "Zoë" not in page.text()
-    expect("[...document.querySelectorAll('main button')].map((e) => e.textContent)", ["More", "As of…"])
+    expect("[...document.querySelectorAll('main button')].map((e) => e.textContent)", ["More", "As of…", "Details"])
     page.check_accessibility("visitor")
     page.go("#courses/C001/grades")
     page.see("Class list")

@@ -135,7 +135,7 @@ assert not [text for text in page.complaints() if "Failed to load resource" not 
 
 for node in nodes:
     node.kill()
-page.see("No answer from the node")
+page.see("No answer from the server")
 assert scan(page) == new_link and count_printed_pages(page, "offline") == 1
 assert "Medieval History A" in site.check(new_link, "Genuine")
 assert "History 40 B" in site.check(long_link, "Genuine")

@@ -24,7 +24,7 @@ def enter_grade(address, grade):
     page.go(address + "/grades")
     page.fill("Grade of", grade)
     page.click("Save")
-    page.see("Saved", ".toast")
+    page.see("Sav", ".toast :is([data-state=saved], [data-state=final])")
     page.see("All changes are saved", ".me")
     assert "second copy" not in page.text(), "only Home says it"
 

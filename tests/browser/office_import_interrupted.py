@@ -123,7 +123,7 @@ with paused(miner):
     send_128_payments("Canteen")
     port = kill_clerk()
     page.run("release()")
-    page.see("No answer from the node")
+    page.see("No answer from the server")
     for _ in range(3):
         page.run(PASS_SIX_MINUTES)
 start_clerk(port)

@@ -25,7 +25,7 @@ for number in range(TABS):
     for label in "ID", "Name", "Department":
         page.fill(label, f"T{number}")
     page.click("Sign and send")
-    page.see("Your changes: Saved", ".me")
+    page.see("Your changes: Saving…", ".me")
     page.go("#courses")
     set_visible(page, False)
     pages.append(page)

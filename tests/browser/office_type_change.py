@@ -124,7 +124,7 @@ def convert_with_approvals() -> None:
     anna.submit_and_follow({"action": "set_roles", "wallet": IVO.id, "give": ["admin"], "take": []})
     admin.go("#records/nachweise")
     designer.choose_type(admin, "Ort", "Auswahl", ["Halle", "Werkstatt"])
-    admin.click("Öffentlich")
+    admin.click("Nicht privat")
     admin.see("Dieser Wert steht nicht zur Auswahl.")
     admin.see("Die Werte dieser Spalte werden nie wieder privat sein.")
     admin.check_accessibility("designer_misfits")

@@ -72,7 +72,7 @@ def import_and_change() -> None:
     page.see(" ".join(SHEETS), "nav.side")
     page.click("Change the register")
     page.click("Site 1", "Change other tables of this register")
-    page.see("Site 2", "h2")
+    page.see("Site 2", "main select")
     assert page.text("h1") == "Change the register: Survey"
     page.click("Open the table: Site 1")
     page.click("Add a column")

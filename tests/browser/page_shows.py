@@ -188,8 +188,10 @@ def expect_history(count):
     tab.see(f"from {count - 1} to {count}", ".history li:first-child")
 
 
-expect_history(2)
+tab.see("from 1 to 2", ".history")
 assert tab.run("document.activeElement.tagName") == "MAIN"
+tab.run("document.querySelector('aside [aria-pressed]').click()")
+expect_history(2)
 
 # The pages update themselves.
 tab.run("window.never_reloaded = true")
@@ -236,5 +238,5 @@ assert not elsewhere, elsewhere
 assert not tab.complaints(), tab.complaints()
 # The page says that the node has stopped, and still shows the records.
 nodes[0].kill()
-tab.see("No answer from the node")
+tab.see("No answer from the server")
 expect_rows(["S001", "hidden", "CS"], ["S002", "hidden", "Math"], ["S003", "hidden", "Math"])

@@ -12,7 +12,7 @@ import {
   writeWording,
 } from "./document_steps.js";
 import {test} from "./fixtures.js";
-import {expectCell, openTable, takePicture, typeInto} from "./grid.js";
+import {addLinked, expectCell, openTable, takePicture, typeInto} from "./grid.js";
 import {acceptEntry, fillFields} from "./inbox_steps.js";
 import {
   declareForm,
@@ -146,7 +146,7 @@ test.describe(() => {
     await sendForm(stranger, {Name: NAME, District: "Harbour"});
     await acceptEntry(office, await readEntryNumber(stranger));
     await goTo(office, "records/holders/H101");
-    await click(office, "Add licence");
+    await addLinked(office, "Add licence");
     const dialog = office.getByRole("dialog");
     await fillFields(dialog, {Trade: "Taxi", Status: "Applied"});
     await dialog.locator("footer .main").click();

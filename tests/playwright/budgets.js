@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // How much a screen may say, and how it must fit (docs/DEVELOPING.md, "Budgets of the page").
-import {writeFileSync} from "node:fs";
+import {appendFileSync} from "node:fs";
 import {expect} from "@playwright/test";
 import {goTo} from "./document_steps.js";
 
@@ -83,7 +83,6 @@ function measure(warning) {
 
 /** Visits screens, and keeps their pictures for one sheet. */
 export class Tour {
-  #pictures = [];
   #requests = new Set();
 
   constructor(page, name) {
@@ -104,8 +103,6 @@ export class Tour {
       await expect(this.page.locator("html")).toHaveAttribute("lang", language);
       for (const screen of screens) await this.#check(screen, language);
     }
-    const folder = process.env.PAGE_SCREENSHOTS;
-    if (folder) writeFileSync(`${folder}/${this.name}.html`, this.#pictures.join("\n"));
   }
 
   /** A part of the page asks the node once the part around it is there. */
@@ -156,7 +153,10 @@ export class Tour {
     const folder = process.env.PAGE_SCREENSHOTS;
     if (!folder) return;
     await this.page.screenshot({path: `${folder}/${title}.png`});
-    this.#pictures.push(`<figure style="display: inline-block; margin: 8px">
-      <figcaption>${title}: ${figures}</figcaption><img src="${title}.png" height="384"></figure>`);
+    appendFileSync(
+      `${folder}/budgets.html`,
+      `<figure style="display: inline-block; margin: 8px">
+      <figcaption>${title}: ${figures}</figcaption><img src="${title}.png" height="384"></figure>`,
+    );
   }
 }

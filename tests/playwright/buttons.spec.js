@@ -86,7 +86,7 @@ const STEPS = {
       certificate: true,
       letter: "Renewal",
     });
-    await expect(office.locator("main")).toContainText("with each text and number in its formulas");
+    await expect(office.locator("main")).toContainText("any text or number in its formulas");
     await click(office, "Save");
     const field = office.getByRole("textbox", {name: "Valid until"});
     await expect(field).toHaveAccessibleDescription(/cannot use a private column/);

@@ -16,7 +16,7 @@ import {
   submit,
 } from "./faculty_pages.js";
 import {test} from "./fixtures.js";
-import {expectCell, follow, openTable, takePicture} from "./grid.js";
+import {addLinked, expectCell, follow, openTable, showTable, takePicture} from "./grid.js";
 
 const [IVO, INES, ZOE] = ["Ivo Petrov", "Ines Duarte", "Zoë Ünal"];
 const PHONE = {width: 390, height: 740};
@@ -209,7 +209,9 @@ const STEPS = {
     await takePicture(office, "student_record");
     await go(zoe, "records/courses");
     await expect(offers(zoe).last()).toContainText("Not a student any more");
-    await act(office, "records/students/S1", "Add degree", {Degree: "Bachelor of Science"});
+    await go(office, "records/students/S1");
+    await addLinked(office, "Add degree");
+    await submit(office, {Degree: "Bachelor of Science"});
     const Address = `${await readFile(`${node.folder}/site_url`, "utf8")}/degrees`;
     await act(office, "certified/degree_awards", "Set the address", {Address});
     await issue(office, "students", "S1");
@@ -311,6 +313,7 @@ const STEPS = {
     await follow(office, "Revoked voters");
     await expect(office.locator(".chips")).toContainText("Account is revoked");
     await go(office, "rights");
+    await showTable(office, "Students");
     await see(office, /Sees Name \(no earlier values\) if Results has a linked record in which/);
     await see(office, "Anyone who can add or change records in Results can open records");
   },

@@ -50,6 +50,15 @@ export async function followUnderMore(page, name) {
   await link.click();
 }
 
+/** Begins a row that refers to the open record.  A table without such rows is in the menu Add. */
+export async function addLinked(page, name) {
+  const parts = page.locator(".record-parts");
+  const button = parts.getByRole("button", {name, exact: true, includeHidden: true});
+  await expect(button).toBeAttached();
+  if (await button.isHidden()) await parts.getByRole("button", {name: "Add", exact: true}).click();
+  await button.click();
+}
+
 export async function openTable(page, name) {
   await follow(page, name, {exact: true});
   await expect(page.getByRole("grid", {name})).toBeVisible();

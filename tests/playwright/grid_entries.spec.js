@@ -106,7 +106,9 @@ test("the grid saves what was entered", async ({office, usualRegister: node}) =>
 
   await test.step("a record offers to add only what can refer to it", async () => {
     await office.goto(`${node.url}/#records/boats/3`);
+    await office.getByRole("button", {name: "Add", exact: true}).click();
     await expect(office.getByRole("button", {name: /^Add /})).toHaveText(["Add outing"]);
+    await office.keyboard.press("Escape");
   });
 
   await test.step("a selection keeps its records", async () => {

@@ -3,7 +3,7 @@
 import {expect} from "@playwright/test";
 import {applyChange, chooseInHeading} from "./columns.js";
 import {signIn, test} from "./fixtures.js";
-import {expectCell, follow, followUnderMore, openTable, takePicture} from "./grid.js";
+import {expectCell, follow, followUnderMore, openTable, showTable, takePicture} from "./grid.js";
 import {chooseRow, findPicture, findState} from "./picture.js";
 import {chooseWorkbook} from "./workbooks.js";
 
@@ -153,6 +153,7 @@ test.describe(() => {
       await office.getByLabel("Name of the column").fill("Subject");
       await applyChange(office, /renamed to Subject/);
       await office.goto(`${node.url}/#design/club`);
+      await showTable(office, "Keys");
       await main.getByRole("button", {name: /^Retire.*Keys/}).click();
       await expect(office.getByLabel("cannot be undone")).toBeInViewport();
       await office.getByLabel("cannot be undone").check();

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import {describeDuties, describeReading} from "../members/roles";
+import {Backups} from "../network/backups";
 import {waitUntil} from "../state/wait_until";
 import {notify, offlineSince} from "../state/events";
 import {isLoneOffice, isOutside, labelLanguage, looksAfterNode, me} from "../state/network";
@@ -82,6 +83,6 @@ export const SettingsPage = () => <>
       value={language.value} onChoose={switchLanguage}/>
     <Choice title={t.account.idle} options={Object.entries(t.account.idleTimes)}
       value={idleMinutes.value} onChoose={(chosen) => idleMinutes.value = chosen}/>
-    {isLoneOffice.value && looksAfterNode() && <FurtherSites/>}
+    {isLoneOffice.value && looksAfterNode() && <><Backups/><FurtherSites/></>}
   </div>
 </>;

@@ -136,7 +136,7 @@ function List({kind, state}: {kind: Kind; state?: string}): VNode {
     </Button>
   );
   const empty = state ? (
-    <Empty icon="paper" title={t.table.nothingFound} />
+    <Empty icon="paper" title={t.common.nothingFound} />
   ) : (
     <Empty icon="paper" title={texts.empty} buttons={records} />
   );

@@ -15,9 +15,10 @@ import {
   nameSkipAction,
 } from "../state/descriptions";
 import {listFaultNotices} from "../state/known_faults";
+import {lastTable} from "../state/last_table";
 import {useQuery} from "../state/query";
 import {listParts, sortTables} from "../state/registers";
-import {type PageProps, linkTo, useLeaveWarning} from "../state/router";
+import {type PageProps, linkTo, navigate, useLeaveWarning} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
@@ -44,6 +45,11 @@ const cannotSkipNumbers = ({tables, functions}: Register): boolean =>
 const listTables = (parts: Register[]): string[] =>
   sortTables(parts.flatMap(listTableNames).filter(isDeclared));
 
+function showTable(name: string): void {
+  lastTable.name = name;
+  navigate(linkTo("design", describeCollection(name).contract));
+}
+
 /** One version changes one contract, so the tables of the others have their own pages. */
 function OtherTables({contract}: {contract: string}): JSX.Element | null {
   const names = listTables(listParts(contract).filter(({name}) => name !== contract));
@@ -53,7 +59,7 @@ function OtherTables({contract}: {contract: string}): JSX.Element | null {
       <h2>{t.designer.otherTables}</h2>
       <div class="buttons">
         {names.map((name) => (
-          <Button key={name} href={linkTo("design", describeCollection(name).contract)}>
+          <Button key={name} onClick={() => showTable(name)}>
             {labelOf(name)}
           </Button>
         ))}

@@ -40,7 +40,7 @@ function FunctionList() {
     <div class="tools">
       <SearchField label={t.forms.searchFunctions} value={search} onInput={setSearch}/>
     </div>
-    {rows.length === 0 ? <Empty icon="search" title={t.table.nothingFound}/>
+    {rows.length === 0 ? <Empty icon="search" title={t.common.nothingFound}/>
       : <Table rows={rows} class="functions" columns={[
         {title: t.forms.function,
           cell: ({key}) => <a href={linkTo("functions", key)}>{labelOf(key)}</a>},

@@ -14,6 +14,7 @@ import {linkTo} from "../state/router";
 import {type Counts, type Task, template} from "../state/template";
 import {inbox, showWaiting, waitingViews} from "../state/waiting";
 import {t} from "../texts";
+import "../texts/en/attention";
 import {asSentence, formatList, labelOfView} from "../texts/format";
 import {Button, Icon} from "../ui/basics";
 
@@ -25,19 +26,19 @@ function* listNetworkTasks(): Generator<Task> {
   const text = describeWriteObstacle();
   if (text) yield {icon: "warn", link: "#network", title: t.changes.cannotSave, text};
   if (listUnanswered(own).length > 0) yield {icon: "warn", link: linkTo("organisations", own),
-    title: t.staff.unconfirmed,
-    text: listWaiting(own).length > 0 ? t.staff.needsAnswer : t.staff.needsConfirmation};
+    title: t.attention.unconfirmed,
+    text: listWaiting(own).length > 0 ? t.attention.needsAnswer : t.staff.needsConfirmation};
   for (const id of organisations.value.keys())
     if (listWaiting(id).some(({manager}) => manager === me.value?.id))
-      yield {icon: "members", link: linkTo("organisations", id), title: t.staff.appointee(id)};
+      yield {icon: "members", link: linkTo("organisations", id), title: t.attention.appointee(id)};
   if (status.value.sign_on?.waiting && isManager(status.value.organisation)) yield {icon: "members",
     link: "#sign-on", title: t.navigation["sign-on"], action: t.home.answer};
   const proposers = changes.filter((one) => one.can_approve).map(({proposer}) => proposer.name);
   if (refused.length > 0) yield {icon: "warn", link: "#changes",
-    title: t.home.refused(refused.length), text: asSentence(refused[0].reason)};
+    title: t.attention.refused(refused.length), text: asSentence(refused[0].reason)};
   if (proposers.length > 0) yield {icon: "approve", link: "#approvals",
-    title: t.home.approvals(proposers.length),
-    text: t.home.proposedBy(formatList([...new Set(proposers)]))};
+    title: t.attention.approvals(proposers.length),
+    text: t.attention.proposedBy(formatList([...new Set(proposers)]))};
   // Anyone can choose the name in a request, so it appears only beside its code.
   if (requests.length > 0) yield {icon: "members", link: "#members",
     title: t.home.requests(requests.length), action: t.home.answer};
@@ -45,7 +46,7 @@ function* listNetworkTasks(): Generator<Task> {
 
 const listViewTasks = (): Task[] => waitingViews.value.map((view) => ({
   icon: "filter", link: linkTo("views", view.collection, view.name), title: labelOfView(view.name),
-  text: asSentence(t.home.waiting(view.count, showWaiting([view]))),
+  text: asSentence(t.attention.waiting(view.count, showWaiting([view]))),
 }));
 
 /**

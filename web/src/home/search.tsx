@@ -75,7 +75,7 @@ function SearchDialog() {
     </div>
     <div role="status">
       {found.data?.groups.length === 0 &&
-        <Empty icon="search" title={t.table.nothingFound}>{t.home.searchAdvice}</Empty>}
+        <Empty icon="search" title={t.common.nothingFound}>{t.home.searchAdvice}</Empty>}
       <p class="hint wide"><NotSearched count={found.data?.undecided}/></p>
     </div>
     {!q && <ShortcutSetting/>}

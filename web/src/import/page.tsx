@@ -24,7 +24,7 @@ import {Steps} from "./progress";
 import {PurposeQuestion} from "./purpose";
 import {SaveStep} from "./save_step";
 import type {Source} from "./source";
-import {findImport, listTables} from "./targets";
+import {findImport, listActions, listTables} from "./targets";
 
 const STEP_OF_PHASE = {checking: 2, waiting: 2, checked: 2, sending: 3, saved: 4, final: 4};
 
@@ -85,7 +85,7 @@ export function ImportPage({args: [name]}: PageProps) {
   const names = functions.value.map((one) => one.name)
     .filter((one) => describeAction(one)?.verb !== "sign");
   if (name && !names.includes(name)) return <NotFound/>;
-  const first = name ? findFunction(name) : findImport(lastTable.name);
+  const first = name ? findFunction(name) : findImport(lastTable.name) && listActions(lastTable.name)[0];
   const possible = first ? [first] : functions.value.filter(mayImport);
   if (possible.some((one) => mayCall(one.name) && !lacksOwnKey(one.name)) && !isInTerminal())
     return <Import first={first}/>;

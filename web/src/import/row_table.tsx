@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import {useState} from "preact/hooks";
 import {t} from "../texts";
+import "../texts/en/forms";
 import {formatNumber} from "../texts/format";
 import {Button} from "../ui/basics";
 import type {Job} from "./job";

@@ -38,7 +38,9 @@ export function TargetField({target, onTarget, compared = [], ...props}: Props):
   const actions = target && own.every(({name}) => name !== target.name) ? [target, ...own] : own;
   function choose(name: string): void {
     setChosen(name);
-    onTarget(listActions(name).at(0));
+    onTarget(
+      compared.find((one) => findTableOf(one.target) === name)?.target ?? listActions(name).at(0),
+    );
   }
   return (
     <>

@@ -38,24 +38,35 @@ export const listTables = (): TableTarget[] =>
   });
 
 /**
- * Returns the actions that can take the rows of a file for a table, with the usual one first.  A
+ * Returns the actions that can take the rows of a file for a table, first those that add rows.  A
  * written action belongs to each table that it uses.  The empty name has those that use none.
  */
 export function listActions(table: string): LedgerFunction[] {
   const usual = findImport(table);
-  const own = functions.value.filter((one) => {
-    const {verb, collection} = describeAction(one.name) ?? {};
-    const tables = verb ? [collection] : listUsedTables(one);
-    return (tables.length > 0 ? tables.includes(table) : !table) && one !== usual && mayImport(one);
-  });
-  const place = (one: LedgerFunction): number => Number(!mayAddWith(one, table));
-  return [...(usual ? [usual] : []), ...own.toSorted((a, b) => place(a) - place(b))];
+  const place = (one: LedgerFunction): number =>
+    one === usual
+      ? describeAction(one.name)?.verb === "update"
+        ? 2
+        : 0
+      : mayAddWith(one, table)
+        ? 1
+        : 3;
+  return functions.value
+    .filter((one) => {
+      const tables = listTablesOf(one);
+      const belongs = tables.length > 0 ? tables.includes(table) : !table;
+      return one === usual || (belongs && mayImport(one));
+    })
+    .toSorted((a, b) => place(a) - place(b));
 }
 
-const listUsedTables = ({collections}: LedgerFunction): string[] =>
-  listCollections()
-    .map(({name}) => name)
-    .filter((name) => collections.includes(name));
+function listTablesOf({name, collections}: LedgerFunction): string[] {
+  const {verb, collection = ""} = describeAction(name) ?? {};
+  if (verb) return [collection];
+  return listCollections()
+    .map((one) => one.name)
+    .filter((table) => collections.includes(table));
+}
 
 /** Such an action takes what the key of the table refers to, as Enrol takes a course. */
 function mayAddWith(called: LedgerFunction, table: string): boolean {
@@ -67,8 +78,7 @@ function mayAddWith(called: LedgerFunction, table: string): boolean {
 
 /** Returns the table under which an action is offered. */
 export function findTableOf(called: LedgerFunction): string {
-  const {verb, collection = ""} = describeAction(called.name) ?? {};
-  const used = verb ? [collection] : listUsedTables(called);
+  const used = listTablesOf(called);
   return used.find((table) => listActions(table)[0]?.name === called.name) ?? used.at(0) ?? "";
 }
 

@@ -9,6 +9,7 @@ import {
 } from "../state/network";
 import type {PageProps} from "../state/router";
 import {t} from "../texts";
+import "../texts/en/forms";
 import {fold} from "../texts/format";
 import {Avatar, Button, Empty, Heading, Icon, Note} from "../ui/basics";
 import {Pager} from "../ui/table";
@@ -93,7 +94,7 @@ export function MemberTable({organisation}: {organisation?: string}) {
     </table>
     {found.length ? <Pager offset={offset} total={found.length} size={PAGE_ROWS}
       onMove={(offset) => setView({search, offset})}/>
-      : <Empty icon="search" title={t.table.nothingFound}
+      : <Empty icon="search" title={t.common.nothingFound}
         buttons={<Button onClick={() => searchFor("")}>{t.table.clear}</Button>}/>}
   </>;
 }

@@ -98,7 +98,7 @@ export function DeletedSheet({collection}: {collection: string}): VNode {
               {records.some(matches)
                 ? t.restore.deletedAdvice
                 : records.length > 0 || hasMore
-                  ? t.table.nothingFound
+                  ? t.common.nothingFound
                   : t.restore.noneDeleted}
             </p>
             <ul class="deleted">

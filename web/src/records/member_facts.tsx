@@ -127,10 +127,10 @@ export function MemberFacts(props: Props): VNode {
   );
 }
 
-type ArrangedProps = Props & {isBusy: boolean; children: Children};
+type ArrangedProps = Props & {choices: Children; isBusy: boolean; children: Children};
 
-/** The main members, and then the rest.  Empty and technical ones are folded. */
-export function ArrangedFacts({isBusy, children, ...props}: ArrangedProps): VNode {
+/** The main members, what the user chooses from, and the rest.  Empty and technical ones are folded. */
+export function ArrangedFacts({choices, isBusy, children, ...props}: ArrangedProps): VNode {
   const all = listLines(props);
   const [showsFormulas, button] = useFormulas(all);
   const [isUnfolded, setUnfolded] = useState(false);
@@ -145,6 +145,7 @@ export function ArrangedFacts({isBusy, children, ...props}: ArrangedProps): VNod
           <Lines {...props} lines={main} showsFormulas={showsFormulas} />
         </section>
       )}
+      {choices}
       <section aria-busy={isBusy}>
         <Lines {...props} lines={rest} showsFormulas={showsFormulas} />
         {all.some(isFolded) && (

@@ -53,7 +53,7 @@ import {
   useOffers,
 } from "./offers";
 import {ReadingNote} from "./reading_note";
-import {Referring} from "./linked/referring";
+import {Referring, hasChoices} from "./linked/referring";
 import {openRestore} from "./restore_sheet";
 import {LockNote, SignOffs} from "./sign_offs";
 
@@ -219,6 +219,9 @@ function Record(props: Props & Found): VNode {
   const links = listLinksTo(collection, listed).filter(
     ({member}) => !omitted.includes(member.scope.name),
   );
+  const showLinked = (some: typeof links): VNode => (
+    <Referring record={record} links={some} derived={props.derived} />
+  );
   const shows = (member: Member): boolean =>
     isOrdinary(member) && !omitted.some((name) => columnOf(collection, name) === member.name);
   const mayRestore = exists
@@ -284,12 +287,17 @@ function Record(props: Props & Found): VNode {
           </div>
         ) : (
           <div class="record-parts">
-            <ArrangedFacts {...props} shows={shows} isBusy={!all}>
+            <ArrangedFacts
+              {...props}
+              shows={shows}
+              isBusy={!all}
+              choices={showLinked(links.filter(hasChoices))}
+            >
               <Unavailable offers={offers} record={record} />
             </ArrangedFacts>
             <SignOffs {...{record, members, value, titles, offers}} signatures={props.signatures} />
             {added.sections}
-            <Referring record={record} links={links} derived={props.derived} />
+            {showLinked(links.filter((link) => !hasChoices(link)))}
           </div>
         )}
         <aside>

@@ -122,7 +122,7 @@ export function RecordTable<V>(props: RecordTableProps<V>) {
       <p class="printed">{t.register.onlyOnePage}</p>}
     <Loaded query={page}>{({rows, total}) => total === 0
       ? <div role="status">
-        <Empty icon="search" title={t.table.nothingFound} buttons={clear}/>
+        <Empty icon="search" title={t.common.nothingFound} buttons={clear}/>
       </div>
       : <>
         <Table rows={rows} columns={columns} selection={{keys: ticked, onChange: setTicked}}

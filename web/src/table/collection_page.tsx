@@ -36,6 +36,7 @@ import {useQuery} from "../state/query";
 import {rights} from "../state/rights";
 import {linkToList} from "../state/router";
 import {t} from "../texts";
+import "../texts/en/forms";
 import "../texts/en/grid";
 import {formatNumber, labelOf, labelOfView} from "../texts/format";
 import {Button, Empty, Heading, Note} from "../ui/basics";
@@ -176,7 +177,7 @@ function NoRows({list, change, isUndecided}: NoRowsProps): VNode {
       {filters.length > 0 ? t.grid.clearFilters : t.table.clear}
     </Button>
   );
-  return <Empty icon="search" title={t.table.nothingFound} buttons={clear} />;
+  return <Empty icon="search" title={t.common.nothingFound} buttons={clear} />;
 }
 
 const listOtherFilters = ({filters}: ShownList, {member}: Filter): Filter[] =>

@@ -11,6 +11,7 @@ import type {Member} from "../registers/members";
 import {makeTitle, readTitles} from "../registers/titles";
 import {useQuery} from "../state/query";
 import {t} from "../texts";
+import "../texts/en/forms";
 import "../texts/en/grid";
 import {Icon} from "../ui/basics";
 import {TICKS} from "./cursor";

@@ -3,6 +3,7 @@
 import type {VNode} from "preact";
 import {needsReason} from "../forms/reason";
 import {t} from "../texts";
+import "../texts/en/forms";
 import "../texts/en/grid";
 import {asSentence, formatNumber} from "../texts/format";
 import {Button, Icon, Note} from "../ui/basics";

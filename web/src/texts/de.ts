@@ -2,6 +2,7 @@
 import type {Texts} from ".";
 import accountTexts from "./de/account";
 import allowedTexts from "./de/allowed";
+import attentionTexts from "./de/attention";
 import auditTexts from "./de/audit";
 import backupTexts from "./de/backups";
 import columnTexts from "./de/columns";
@@ -29,6 +30,7 @@ import transferTexts from "./de/transfer";
 const texts: Texts = {
   ...accountTexts,
   ...allowedTexts,
+  ...attentionTexts,
   ...auditTexts,
   ...backupTexts,
   ...columnTexts,
@@ -90,6 +92,7 @@ const texts: Texts = {
     reload: "Neu laden",
     signIn: "Anmelden",
     qrCode: "QR-Code",
+    nothingFound: "Nichts gefunden",
     nothingChanged: "Es wurde nichts geändert.",
     escapeAgain: "Ihre Eingaben sind nicht gespeichert. Ein weiteres Escape verwirft sie.",
     notFound: "Diese Seite gibt es nicht",
@@ -188,18 +191,6 @@ const texts: Texts = {
     notSearched: (count) => `Einträge mit verborgenen oder fehlenden Werten, die nicht durchsucht wurden: ${count}.`,
   },
 
-  table: {
-    previous: "Zurück",
-    next: "Weiter",
-    page: "Seite",
-    range: (first, last, total) => `${first}–${last} von ${total}`,
-    empty: "Es gibt noch keine Einträge",
-    nothingFound: "Nichts gefunden",
-    clear: "Suche leeren",
-    selectPage: "Alle auf dieser Seite auswählen",
-    select: (key) => `${key} auswählen`,
-  },
-
   home: {
     atLeast: (count) => `mindestens ${count}`,
     search: "Alles durchsuchen",
@@ -211,15 +202,8 @@ const texts: Texts = {
     visitorAdvice: "Sie können lesen, was nicht privat ist.",
     tables: "Tabellen",
     attention: "Zu erledigen",
-    waiting: (count, written) =>
-      `${written} ${count === 1 ? "Eintrag wartet" : "Einträge warten"}.`,
     nothingToDo: "Nichts wartet auf Sie.",
     look: "Ansehen",
-    refused: (count: number) =>
-      `${count} Ihrer Änderungen ${count === 1 ? "wurde" : "wurden"} abgelehnt`,
-    approvals: (count: number) =>
-      `${count} ${count === 1 ? "Vorschlag wartet" : "Vorschläge warten"} auf Sie`,
-    proposedBy: (names: string) => `Vorgeschlagen von ${names}.`,
     requests: (count: number) =>
       `${count} ${count === 1 ? "Person möchte" : "Personen möchten"} beitreten`,
     answer: "Antworten",

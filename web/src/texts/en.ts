@@ -39,6 +39,7 @@ const texts = {
     reload: "Reload",
     signIn: "Sign in",
     qrCode: "QR code",
+    nothingFound: "Nothing found",
     nothingChanged: "Nothing was changed.",
     escapeAgain: "Your entries are not saved. Press Escape again to discard them.",
     notFound: "This page does not exist",
@@ -134,18 +135,6 @@ const texts = {
     notSearched: (count: string) => `Records with hidden or missing values that were not searched: ${count}.`,
   },
 
-  table: {
-    previous: "Previous",
-    next: "Next",
-    page: "Page",
-    range: (first: string, last: string, total: string) => `${first}–${last} of ${total}`,
-    empty: "There are no records yet",
-    nothingFound: "Nothing found",
-    clear: "Clear the search",
-    selectPage: "Select all on this page",
-    select: (key: string) => `Select ${key}`,
-  },
-
   home: {
     atLeast: (count: string) => `at least ${count}`,
     search: "Search everything",
@@ -158,13 +147,7 @@ const texts = {
     tables: "Tables",
     attention: "Needs attention",
     nothingToDo: "Nothing needs your attention.",
-    waiting: (count: number, written: string) =>
-      `${written} ${count === 1 ? "record is" : "records are"} waiting.`,
     look: "Look",
-    refused: (count: number) => `${count} of your changes ${count === 1 ? "was" : "were"} refused`,
-    approvals: (count: number) =>
-      `${count} ${count === 1 ? "proposal is" : "proposals are"} waiting for you`,
-    proposedBy: (names: string) => `Proposed by ${names}.`,
     requests: (count: number) =>
       `${count} ${count === 1 ? "person is asking" : "people are asking"} to join`,
     answer: "Answer",
@@ -197,10 +180,7 @@ const texts = {
   staff: {
     notForYou: (organisations: string) => `only for ${organisations}`,
     otherNode: "This node does not belong to your organisation. Sign in on a node of yours.",
-    unconfirmed: "The admins have appointed a manager for your organisation",
     needsConfirmation: "Another manager or the operator of the node must confirm the appointment.",
-    needsAnswer: "A manager must confirm or reject this within 7 days.",
-    appointee: (id: string) => `The admins have appointed you as a manager of ${id}`,
     did: {
       "contract.register": "created or changed a register",
       "contract.retire": "retired a register",

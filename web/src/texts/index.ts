@@ -5,6 +5,7 @@ import {signal} from "@preact/signals";
 import english from "./en";
 import type {AccountTexts} from "./en/account";
 import type {AllowedTexts} from "./en/allowed";
+import type {AttentionTexts} from "./en/attention";
 import type {AuditTexts} from "./en/audit";
 import type {BackupTexts} from "./en/backups";
 import type {ColumnTexts} from "./en/columns";
@@ -32,7 +33,7 @@ import type {NodeSentences} from "./coded_text";
 type CommonTexts = typeof english & AccountTexts & FileTexts & FormTexts & InvitationTexts &
   RegisterTexts & SignOnTexts & TransferTexts & AllowedTexts & OwnRecordTexts;
 export type Texts = BackupTexts & ColumnTexts & IncidentTexts & RetiringTexts & SharingTexts &
-  InboxTexts &
+  InboxTexts & AttentionTexts &
   CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts & RightTexts &
   AuditTexts & GridTexts & MailTexts & StatementTexts & {nodeSentences?: NodeSentences};
 /** A template declares its own texts as members of this. */

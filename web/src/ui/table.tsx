@@ -3,6 +3,7 @@
 import type {Row} from "jotchain/types";
 import type {ComponentChildren as Children, VNode} from "preact";
 import {t} from "../texts";
+import "../texts/en/forms";
 import {formatNumber} from "../texts/format";
 import {Button, Icon} from "./basics";
 

@@ -23,6 +23,7 @@ import {Button} from "../../ui/basics";
 import {Menu} from "../../ui/menu";
 import {Loaded} from "../../widgets/loaded";
 import {listAdding} from "../actions";
+import {listPickOffers} from "../offers";
 import {addBars, addUp, findBarTotal, findComparedColumn} from "./bars";
 import {type TableColumn, type TitledRow, addTitles, makeColumns} from "../columns";
 import {toWhere} from "../filters";
@@ -41,6 +42,10 @@ type ListProps = Link & {id: string};
 /** Whether the user's roles allow an action on these rows. */
 const hasTasks = ({member}: Link): boolean =>
   listLinkedOffers(member.target!, member.scope.name).length > 0;
+
+/** Whether the user picks one of these rows for an action, as a voter picks an option. */
+export const hasChoices = ({member}: Link): boolean =>
+  listPickOffers(member.target!, member.scope.name).length > 0;
 
 /** Returns an object that has only the key, at this path. */
 function fillIn(members: Member[], [name, ...rest]: string[], id: string): object {

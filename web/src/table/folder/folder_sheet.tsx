@@ -44,7 +44,7 @@ async function readFolder(
   files: File[],
 ): Promise<Folder> {
   const records = await readTitledRecords(collection, options);
-  if (records.length === 0) throw new Error(t.table.nothingFound);
+  if (records.length === 0) throw new Error(t.common.nothingFound);
   const titles = await readTitles(
     members,
     records.map(({shown}) => shown),

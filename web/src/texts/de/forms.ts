@@ -15,6 +15,16 @@ const texts: FormTexts = {
       "Übernehmen Sie Ihr Wallet in Ihren Einstellungen, oder bitten Sie jemanden mit eigenem " +
       "Schlüssel.",
   },
+  table: {
+    previous: "Zurück",
+    next: "Weiter",
+    page: "Seite",
+    range: (first, last, total) => `${first}–${last} von ${total}`,
+    empty: "Es gibt noch keine Einträge",
+    clear: "Suche leeren",
+    selectPage: "Alle auf dieser Seite auswählen",
+    select: (key) => `${key} auswählen`,
+  },
   forms: {
     value: "Wert",
     required: "Pflichtfeld",

@@ -33,11 +33,8 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
   staff: {
     notForYou: (organisations) => `nur für ${organisations}`,
     otherNode: "Dieser Knoten gehört nicht Ihrer Organisation. Melden Sie sich an Ihrem an.",
-    unconfirmed: "Die Admins haben für Ihre Organisation eine Leitung eingesetzt",
     needsConfirmation:
       "Die bisherige Leitung oder der Betreiber des Knotens muss die Einsetzung bestätigen.",
-    needsAnswer: "Die bisherige Leitung muss das binnen 7 Tagen bestätigen oder ablehnen.",
-    appointee: (id) => `Die Admins haben Sie als Leitung von ${id} eingesetzt`,
     did: {
       "contract.register": "hat ein Register angelegt oder geändert",
       "contract.retire": "hat einen Vertrag stillgelegt",

@@ -491,7 +491,7 @@ const texts: PageTexts = {
   },
 
   guide: {
-    introduction: "Alle Büros teilen diese Daten. Jede Änderung zeigt, von wem sie stammt.",
+    introduction: "Jede Änderung zeigt, von wem sie stammt.",
     tasks: {
       signOn: [
         "Anmelden",
@@ -577,16 +577,16 @@ const texts: PageTexts = {
     states: {
       waiting: "Die Änderung ist unterwegs. Lassen Sie diesen Tab offen.",
       saved: "Die Änderung ist eingetragen, Sie können weiterarbeiten. Die Bestätigung steht aus.",
-      alone: "Noch hat kein anderes Büro eine Kopie. Der Rechner des Knotens muss weiterlaufen.",
+      alone: "Es gibt noch keine Kopie. Der Server muss weiterlaufen.",
       refused: "Nichts wurde geändert. Die Seite Ihre Änderungen nennt den Grund.",
     },
     trouble: "Wenn etwas nicht klappt",
     answers: [
-      ["Der Knoten antwortet nicht.", "Lassen Sie den Tab offen. Er sendet Ihre Änderung später."],
+      ["Der Server antwortet nicht.", "Lassen Sie den Tab offen. Er sendet Ihre Änderung später."],
       ["Jemand hat dasselbe geändert.", "Sie sehen beide Änderungen und wählen, welche gilt."],
       [
         "Namen oder Schaltflächen fehlen.",
-        "Melden Sie sich an, am Knoten Ihrer Organisation, oder bitten Sie um eine Rolle.",
+        "Melden Sie sich unter der Adresse Ihrer Stelle an, oder bitten Sie um eine Rolle.",
       ],
       [
         "Wallet oder Passphrase ist verloren.",

@@ -14,6 +14,16 @@ const texts = {
       "This needs a key of your own, but the node signs for you. Take your wallet " +
       "over in your settings, or ask a colleague who has an own key.",
   },
+  table: {
+    previous: "Previous",
+    next: "Next",
+    page: "Page",
+    range: (first: string, last: string, total: string) => `${first}–${last} of ${total}`,
+    empty: "There are no records yet",
+    clear: "Clear the search",
+    selectPage: "Select all on this page",
+    select: (key: string) => `Select ${key}`,
+  },
   forms: {
     value: "Value",
     required: "required",

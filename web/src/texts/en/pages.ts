@@ -455,7 +455,7 @@ const texts = {
     ],
   } as Record<string, (name: string, day: string) => string[]>,
   guide: {
-    introduction: "All offices share these records. Each change names its author.",
+    introduction: "Each change names its author.",
     /** Each task has a title and steps. */
     tasks: {
       signOn: [
@@ -536,23 +536,22 @@ const texts = {
     },
     saving: "Saving",
     saved:
-      "A change is normally saved in a moment. All offices then have it, and it stays. " +
+      "A change is normally saved in a moment, and then stays. " +
       "A record without a badge is saved.",
     badges: "If you see another badge",
     states: {
       waiting: "The change is on its way. Keep this tab open.",
-      saved: "The change is in the records, and you can go on. The network has yet to confirm it.",
-      alone: "No other office has a copy yet. The computer of the node must stay on.",
+      saved: "The change is in the records, and you can go on. It is not confirmed yet.",
+      alone: "It has no second copy yet. The server must stay on.",
       refused: "Nothing was changed. The “Your changes” page says why.",
     },
     trouble: "If something goes wrong",
     answers: [
-      ["The node does not answer.", "Keep this tab open. What you save is sent later."],
+      ["The server does not answer.", "Keep this tab open. What you save is sent later."],
       ["A colleague changed it too.", "You see both changes, and choose which one to keep."],
       [
         "Names or buttons are missing.",
-        "Sign in, on the node of your organisation if you have " +
-          "one. If that does not help, ask your manager or an admin for a role.",
+        "Sign in at the address of your own office. If that does not help, ask for a role.",
       ],
       [
         "Your wallet or passphrase is lost.",

@@ -115,7 +115,7 @@ export function EnrolSheet(props: EnrolProps) {
     <Loaded query={found}>{({choices, more, undecided}) => <div class="after">
       {[...choices, ...chosen.filter(({id}) => !choices.some((one) => one.id === id))]
         .map(showChoice)}
-      {choices.length === 0 && <Empty icon="search" title={t.table.nothingFound}/>}
+      {choices.length === 0 && <Empty icon="search" title={t.common.nothingFound}/>}
       <NotSearched count={undecided}/>
       {more > 0 && <p class="hint">{t.campus.searchForMore(more)}</p>}
     </div>}</Loaded>
