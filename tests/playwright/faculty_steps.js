@@ -130,7 +130,7 @@ export const STEPS = {
     await see(admin, "Nothing needs your attention");
   },
 
-  async "Import in the menu makes no name public unseen"({registrar, admin}) {
+  async "Import in the menu makes no name public unseen"({registrar}) {
     const target = registrar.getByLabel("Where do the rows go?");
     await follow(registrar, "Import");
     await expect(target).toHaveValue("-");

@@ -23,7 +23,7 @@ test("roles take one tick", async ({office, browser, usualRegister: node}) => {
   await test.step("a person who is there gains only what is ticked", async () => {
     await click(office, "Change: Ines Duarte");
     await box(/^clerk/).check();
-    await expect(box("Fees").last()).not.toBeChecked();
+    await expect(box(/^Fees/)).not.toBeChecked();
     await box(/^clerk/).uncheck();
     await box("All tables").check();
     await click(dialog, "Save");
@@ -35,6 +35,9 @@ test("roles take one tick", async ({office, browser, usualRegister: node}) => {
   await test.step("the folded roles of the server stay", async () => {
     await click(office, "Change: Anna Lindqvist");
     await expect(dialog.getByText("Miner")).toBeHidden();
+    await box(/^Fees/).uncheck();
+    await expect(dialog).toContainText(/Nobody could then see the private values.*Fees/);
+    await box(/^Fees/).check();
     await box(/^officer/).uncheck();
     await click(dialog, "Save");
     await expect.poll(() => readRoles(node, "Anna Lindqvist")).not.toContain("officer");
@@ -51,10 +54,12 @@ test("roles take one tick", async ({office, browser, usualRegister: node}) => {
       await visitor.locator(`input[name=${field}]`).fill("a passphrase of my own");
     await click(visitor, "Make it and save the file");
     await click(office, "It is the same");
+    await box(/^Licences/).check();
     await box(/^clerk/).check();
     await expect(box(/^Fees/)).toBeChecked();
     await box(/^clerk/).uncheck();
     await expect(box(/^Fees/)).not.toBeChecked();
+    await expect(box(/^Licences/)).toBeChecked();
     await box(/^clerk/).check();
     await click(dialog, "Let in");
     await expect
@@ -72,7 +77,7 @@ test("a record and its forms", async ({office, browser, usualRegister: node}) =>
     await dialog.getByLabel("Issued", {exact: true}).fill("2013-04-01");
     await expect(dialog).not.toContainText(PERMANENT);
     await dialog.getByLabel("Trade").selectOption("Taxi");
-    await expect(dialog).toContainText(PERMANENT);
+    await expect(dialog.getByText(PERMANENT)).toBeInViewport();
     await expect(dialog.getByLabel("Trade")).toHaveAccessibleDescription(/required, not private/);
     await click(dialog, "Cancel");
   });
@@ -99,7 +104,7 @@ test("a record and its forms", async ({office, browser, usualRegister: node}) =>
 
   await test.step("others see neither an empty table on Home, nor a hidden column", async () => {
     const table =
-      "collection doors { key id: string(1..9); note?: private string(1..9); create by clerk; read note by trainee; }";
+      "collection doors { key id: string(1..9); note?: private string(1..9); create by clerk; update by trainee; }";
     await changeSource(node, "collection fees", `${table}\ncollection fees`);
     await follow(office, "Home");
     await expect(main.locator(".tables")).toContainText("Doors");
@@ -114,10 +119,21 @@ test("a record and its forms", async ({office, browser, usualRegister: node}) =>
     ]);
   });
 
+  await test.step("the grid warns of a text that is not private", async () => {
+    await openTable(office, "Doors");
+    await main.locator("tr.new [data-column='0']").click();
+    await office.keyboard.type("D1");
+    await expect(main).toContainText(PERMANENT);
+    await office.keyboard.press("Escape");
+  });
+
   await test.step("a page for one table begins with the one from which she came", async () => {
     await openTable(office, "Licences");
     await follow(office, "Rights", {exact: true});
     await expect(main.locator("thead th")).toHaveText(["Role", "Licences"]);
+    await click(main, "New role");
+    await expect(dialog.getByLabel("Table for its first rights")).toHaveValue("licences");
+    await click(dialog, "Cancel");
   });
 
   await test.step("Settings has the backups, and leads to further sites", async () => {

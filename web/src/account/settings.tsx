@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
+import type {ComponentChildren as Children} from "preact";
 import {describeDuties, describeReading} from "../members/roles";
-import {Backups} from "../network/backups";
 import {waitUntil} from "../state/wait_until";
 import {notify, offlineSince} from "../state/events";
-import {isLoneOffice, isOutside, labelLanguage, looksAfterNode, me} from "../state/network";
+import {isOutside, labelLanguage, me} from "../state/network";
 import {client} from "../state/session";
 import {LANGUAGES, chooseLanguage, language, t} from "../texts";
 import "../texts/en/account";
@@ -64,12 +64,8 @@ const RememberedFile = () => <section>
   </div>
 </section>;
 
-const FurtherSites = () => <section>
-  <h2>{t.account.furtherSites}</h2>
-  <p>{t.account.furtherSitesAdvice} <a href="#network">{t.account.showSites}</a></p>
-</section>;
-
-export const SettingsPage = () => <>
+/** The children are further sections. */
+export const Settings = ({children}: {children: Children}) => <>
   <Heading title={t.navigation.settings}/>
   <div class="settings">
     <section><h2>{t.account.yourWallet}</h2><div><OwnWallet/></div></section>
@@ -83,6 +79,6 @@ export const SettingsPage = () => <>
       value={language.value} onChoose={switchLanguage}/>
     <Choice title={t.account.idle} options={Object.entries(t.account.idleTimes)}
       value={idleMinutes.value} onChoose={(chosen) => idleMinutes.value = chosen}/>
-    {isLoneOffice.value && looksAfterNode() && <><Backups/><FurtherSites/></>}
+    {children}
   </div>
 </>;

@@ -122,7 +122,7 @@ function Form({contract, source, hasFaults, onSent}: Props): JSX.Element {
         .map((name) => (
           <CollectionForm key={name} collection={describeCollection(name)} {...shared} />
         ))}
-      <p class="under">{t.column.inMenus}</p>
+      <p class="under after">{t.column.inMenus}</p>
       <NewCollections collection={describeCollection(names[0])} {...shared} />
       {hasProtocol3() && <TimeZoneField contract={contract} {...shared} />}
       {!onlyCorrects && next.summary}

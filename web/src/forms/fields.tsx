@@ -172,6 +172,6 @@ export function Fields({draft, fixed, record}: FieldsOptions & {draft: Draft}) {
     {top.choices ? <Part draft={top} label={top.label}/> : <Members draft={top} fixed={fixed}/>}
     {(draft.scope.verb === "create" || !!record) &&
       <ComputedMembers collection={draft.scope.name} record={record}/>}
-    {top.hasPermanentEntry && <p class="hint">{describePermanence()}</p>}
+    {top.hasPermanentEntry && <p class="hint permanent">{describePermanence()}</p>}
   </div>;
 }

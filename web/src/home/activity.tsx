@@ -2,7 +2,7 @@
 import type {TransactionSummary} from "jotchain/types";
 import {describeAction, describeCollection, isDeclared} from "../state/descriptions";
 import {isOfEditor} from "../state/editors";
-import {collections} from "../state/network";
+import {collections, isLoneOffice} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkTo, linkToRecord} from "../state/router";
 import {client} from "../state/session";
@@ -51,7 +51,8 @@ function linkToSubject(transaction: TransactionSummary) {
   const {height} = transaction;
   const record = findRecord(transaction);
   return template.value.linkToActivity?.(transaction) ??
-    (record ? linkToRecord(record.collection, record.key) : linkTo("network", "block", height));
+    (record ? linkToRecord(record.collection, record.key)
+      : isLoneOffice.value ? "#change-log" : linkTo("network", "block", height));
 }
 
 function describeCall(action: string) {

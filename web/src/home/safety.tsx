@@ -3,6 +3,7 @@
 import type {SiteList} from "jotchain/api";
 import type {VNode} from "preact";
 import {Backups} from "../network/backups";
+import {NodeSteps, Survival} from "../network/survival";
 import {KeysPrompt, PublishingPrompt} from "../sharing/prompts";
 import {offlineSince} from "../state/events";
 import {looksAfterNode, me, members, status} from "../state/network";
@@ -14,7 +15,6 @@ import {formatList} from "../texts/format";
 import {showInvisible} from "../texts/names";
 import {Note} from "../ui/basics";
 import {AfterRestore} from "./after_restore";
-import {NodeSteps, Survival} from "./survival";
 
 /** Returns the task that names the witnesses that have been absent for two minutes. */
 export async function listSiteTasks(): Promise<Task[]> {

@@ -45,6 +45,7 @@ export function InviteSheet() {
       : "";
   return (
     <Sheet title={t.organisations.invite} onSubmit={() => false}>
+      <Note kind="warn" title={t.organisations.effects.getsEarlier} />
       {!id && <SharedLink link={linkToNewOrganisation()}>{t.invitation.send}</SharedLink>}
       {!id && status.value.listens_locally && !network.value.origin?.startsWith("https:") && (
         <Note kind="warn" title={t.invitation.noPeers} />

@@ -148,10 +148,13 @@ type FieldsProps = {
   offered?: string[];
   /** A role that writes then ticks the tables that it writes. */
   isNewcomer?: boolean;
+  /** They are the roles of the wallet with which the server of this page reads. */
+  isServer?: boolean;
 };
 
-export function RoleFields({chosen, offered, isNewcomer}: FieldsProps): VNode {
-  const [ticked, setTicked] = useState(chosen);
+export function RoleFields({chosen, offered, isNewcomer, isServer}: FieldsProps): VNode {
+  const [own, setOwn] = useState(chosen);
+  const [unticked, setUnticked] = useState<string[]>([]);
   const [{everyday, reading, important, folded}] = useState(() => {
     const used = (offered ?? listUsedRoles()).filter((role) => !isPowerful(role));
     const ofNetwork = offered?.filter(isImportant) ?? NETWORK_ROLES;
@@ -164,13 +167,15 @@ export function RoleFields({chosen, offered, isNewcomer}: FieldsProps): VNode {
     };
   });
   const approval = neededApprovals.value > 1 && t.members.othersApprove(neededApprovals.value - 1);
+  const following = (isNewcomer ? listReadingForWriters(own) : []).filter(
+    (role) => reading.includes(role) && !unticked.includes(role),
+  );
+  const all = applyTicks(own, following, true);
+  const ticked = all.length <= limitRoles() ? all : own;
+  const taken = chosen.filter((role) => isReading(role) && !ticked.includes(role));
   function onChange(roles: string[], isTicked: boolean): void {
-    const own = applyTicks(ticked, roles, isTicked);
-    const following = isNewcomer ? listReadingForWriters(roles) : [];
-    const needed = isTicked ? [] : [...chosen, ...listReadingForWriters(own)];
-    const changed = following.filter((one) => reading.includes(one) && !needed.includes(one));
-    const next = applyTicks(own, changed, isTicked);
-    setTicked(next.length <= limitRoles() ? next : own);
+    setOwn(applyTicks(own, roles, isTicked));
+    setUnticked(applyTicks(unticked, roles, !isTicked));
   }
   const shared = {ticked, onChange};
   return (
@@ -188,11 +193,16 @@ export function RoleFields({chosen, offered, isNewcomer}: FieldsProps): VNode {
       <Group
         title={t.members.mayRead}
         roles={reading}
-        hint={!offered && approval && `${approval} ${t.members.takeAlone}`}
+        hint={`${t.members.readsPrivate} ${!offered && approval ? `${approval} ${t.members.takeAlone}` : ""}`}
       >
         <ReadingTicks roles={reading} {...shared} />
       </Group>
       <div role="status">
+        {isServer && taken.length > 0 && (
+          <Note kind="warn" title={t.members.serverStopsReading}>
+            {taken.map(labelRole).join(", ")}
+          </Note>
+        )}
         {everyday.length + reading.length > 0 && <RoleAdvice ticked={ticked} reading={reading} />}
       </div>
       <Group title={t.members.important} roles={[...important, ...folded]} hint={approval}>

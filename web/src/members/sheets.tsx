@@ -4,7 +4,7 @@ import {registerWallet, restoreWallet, revokeWallet, setKey, setRoles} from "jot
 import type {Action, JoinRequest} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {save} from "../state/changes";
-import {type Participant, organisations, welcome} from "../state/network";
+import {type Participant, organisations, status, welcome} from "../state/network";
 import {linkTo, navigate, route} from "../state/router";
 import {t} from "../texts";
 import {showInvisible} from "../texts/names";
@@ -111,7 +111,7 @@ export const MemberSheet = ({member}: MemberProps) =>
   <Sheet title={nameMember(member.id)} action={t.common.save}
     onSubmit={(form) => saveRoles(member, readChosenRoles(form))}>
     <Admission id={member.id}/>
-    <RoleFields chosen={member.roles}/>
+    <RoleFields chosen={member.roles} isServer={member.id === status.value.wallet}/>
     <div class="buttons">
       <Button onClick={() => showDialog(<LostKeySheet member={member}/>)}>
         {t.members.lostKey}…

@@ -3,7 +3,13 @@
 import {setRoles} from "jotchain";
 import type {Action, Appointment} from "jotchain/types";
 import {ArchiveOffer} from "../records/statement";
-import {type Participant, NETWORK_ROLES, findOrganisation, isManager} from "../state/network";
+import {
+  NETWORK_ROLES,
+  type Participant,
+  findOrganisation,
+  isManager,
+  status,
+} from "../state/network";
 import {t} from "../texts";
 import {Button, Facts, Note} from "../ui/basics";
 import {isServiceAccount} from "../widgets/held_keys";
@@ -38,16 +44,17 @@ type FieldsProps = {
   chosen: string[];
   hasNetworkRoles?: boolean;
   isNewcomer?: boolean;
+  isServer?: boolean;
 };
 
 /** A manager can also take a role that is no longer granted. */
-function StaffRoleFields({organisation, chosen, hasNetworkRoles, isNewcomer}: FieldsProps) {
+function StaffRoleFields({organisation, chosen, hasNetworkRoles, ...rest}: FieldsProps) {
   const ofManager = [...listStaffRoles(organisation), ...chosen].filter((one) => !isImportant(one));
   const offered = [
     ...(mayManage(organisation) ? new Set(ofManager.toSorted()) : []),
     ...(hasNetworkRoles ? NETWORK_ROLES : []),
   ];
-  return <RoleFields {...{chosen, offered, isNewcomer}} />;
+  return <RoleFields {...{chosen, offered}} {...rest} />;
 }
 
 export function AdmitStaffSheet({request, collection}: RequestProps) {
@@ -139,6 +146,7 @@ export const StaffSheet = ({member}: MemberProps) => (
       organisation={member.organisation}
       chosen={member.listedRoles}
       hasNetworkRoles={mayAdminister() && !needsOwnKey(member)}
+      isServer={member.id === status.value.wallet}
     />
     {mayManage(member.organisation) ? (
       <>

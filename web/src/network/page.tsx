@@ -2,7 +2,6 @@
 // The pages for auditors and operators: #network, and #network/block/HEIGHT or ID.
 import type {SiteList} from "jotchain/api";
 import {useEffect} from "preact/hooks";
-import {Survival} from "../home/survival";
 import {JoinCommand} from "../members/add_server";
 import {notify} from "../state/events";
 import {isLoneOffice, looksAfterNode, me, status} from "../state/network";
@@ -20,6 +19,7 @@ import {BlockList} from "./block_list";
 import {Incidents} from "./incidents";
 import {Sites} from "./sites";
 import {Advice, Figures, Peers, PrivateValues, ThisNode, Torrents} from "./status";
+import {Survival} from "./survival";
 
 const STATUS_MS = 3000;
 
@@ -55,8 +55,8 @@ function Overview() {
       {isLoneOffice.value && <Button href="#organisations">{t.navigation.organisations}</Button>}
       <Button icon="plus" onClick={() => showDialog(<ConnectSheet/>)}>{t.network.connect}</Button>
     </Heading>
-    <Advice node={node}/>
     {isLoneOffice.value && looksAfterNode() && <Survival/>}
+    <Advice node={node}/>
     {hasSites && <Sites list={sites}/>}
     <Figures node={node}/>
     {!hasSites && traffic}

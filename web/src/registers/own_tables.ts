@@ -27,11 +27,12 @@ function isDetail(table: string): boolean {
   );
 }
 
+const listTaken = ({params}: LedgerFunction): string[] =>
+  [...propertiesOf(params).values()].flatMap((one) => targetOf(one) ?? []);
+
 /** An action that takes records is about those, although it can use other tables too. */
-function listSubjects({params, collections}: LedgerFunction): string[] {
-  const taken = [...propertiesOf(params).values()].flatMap((one) => targetOf(one) ?? []);
-  return taken.length > 0 ? taken : collections;
-}
+const listSubjects = (one: LedgerFunction): string[] =>
+  listTaken(one).length > 0 ? listTaken(one) : one.collections;
 
 /** Beside declared tables, a collection that has only a type is the contract's bookkeeping. */
 const isBesideDeclared = (table: string): boolean =>
@@ -39,14 +40,14 @@ const isBesideDeclared = (table: string): boolean =>
     (one) => one.singular && one.contract === describeCollection(table).contract,
   );
 
-/** A written action may add to any table that it uses, unless it is about a record of that table. */
+/** A written action that takes no record may add to any table that it uses. */
 export const mayAddTo = (table: string): boolean =>
-  functions.value.some(({name, collections}) => {
-    const {verb, collection} = describeAction(name) ?? {};
-    return (
-      (verb ? verb === "create" && collection === table : collections.includes(table)) &&
-      mayCall(name)
-    );
+  functions.value.some((one) => {
+    const {verb, collection} = describeAction(one.name) ?? {};
+    const adds = verb
+      ? verb === "create" && collection === table
+      : one.collections.includes(table) && listTaken(one).length === 0;
+    return adds && mayCall(one.name);
   });
 
 const isUsable = (table: string): boolean =>

@@ -44,7 +44,11 @@ export function RightsPage(): JSX.Element {
     <div class="rights">
       <Heading title={t.navigation.rights} under={words.introduction}>
         {hasTables && hasRole("admin") && hasProtocol3() && (
-          <Button class="main" icon="plus" onClick={() => showDialog(<NewRoleSheet />)}>
+          <Button
+            class="main"
+            icon="plus"
+            onClick={() => showDialog(<NewRoleSheet first={shown} />)}
+          >
             {words.newRole}
           </Button>
         )}

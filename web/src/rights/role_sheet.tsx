@@ -23,6 +23,7 @@ import {type Member, isSignOff} from "../registers/members";
 import {listWithPaths} from "../registers/paths";
 import {listFirstStates, toRight} from "../registers/rights";
 import {describeCollection, hasPrivate} from "../state/descriptions";
+import {isOfEditor} from "../state/editors";
 import {t} from "../texts";
 import {formatList, labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
@@ -286,11 +287,11 @@ export const showRoleSheet = (role: string, table: string, draft?: RoleChoices):
   ));
 
 /** A role exists once it has a right. */
-export function NewRoleSheet(): JSX.Element {
+export function NewRoleSheet({first}: {first: string}): JSX.Element {
   const words = t.rights;
-  const tables = listDeclaredTables();
+  const tables = listDeclaredTables().filter((one) => !isOfEditor(one));
   const [name, setName] = useState("");
-  const [table, setTable] = useState(tables[0]);
+  const [table, setTable] = useState(first);
   const role = toRoleName(name);
   async function submit(): Promise<boolean> {
     if (!/^[a-z]\w{0,63}$/.test(role) || isPowerful(role)) throw new Error(words.badRole);

@@ -10,6 +10,7 @@ import {useQuery} from "../state/query";
 import {linkTo, linkToRecord} from "../state/router";
 import {client, walletId} from "../state/session";
 import {t} from "../texts";
+import "../texts/en/forms";
 import "../texts/en/pages";
 import {formatTime, labelOf} from "../texts/format";
 import {Empty, Heading} from "../ui/basics";
@@ -86,7 +87,7 @@ export function ChangesPage() {
       <Loaded query={earlier}>
         {(rows) =>
           rows.length + shown.size === 0 ? (
-            <Empty icon="check" title={t.changes.none} />
+            <Empty icon="check" title={t.sending.none} />
           ) : (
             <ul class="feed">
               {rows

@@ -18,7 +18,7 @@ export const PAGES = new Map<string, Page>([
   ["reads", {load: async () => (await import("../audit/reads_page")).ReadsPage}],
   ["data", {load: async () => (await import("../records/person_data/data_page")).DataPage}],
   ["welcome", {load: async () => (await import("../account/welcome")).WelcomePage, isBare: true}],
-  ["settings", {load: async () => (await import("../account/settings")).SettingsPage}],
+  ["settings", {load: async () => (await import("./settings_page")).SettingsPage}],
   ["members", {load: async () => (await import("../members/members")).MembersPage}],
   ["organisations", {load: async () =>
     (await import("../members/organisations_page")).OrganisationsPage}],

@@ -11,6 +11,7 @@ import {TaskQueue} from "jotchain/time";
 import type {Accepted, Action, LedgerFunction, RecordName, Transaction} from "jotchain/types";
 import type {ComponentChildren} from "preact";
 import {t} from "../texts";
+import "../texts/en/forms";
 import {allChanges, changes, isUnsent} from "./change_list";
 import {describeError, describeMessage} from "./errors";
 import {keepRunning, markOffline, notify, offlineSince} from "./events";
@@ -118,7 +119,7 @@ export class Change {
         acceptNewReaders: acceptsReaders(actions, seen)});
     };
     while (!this.accepted.value) {
-      if (offlineSince.value) this.note.value = t.changes.kept;
+      if (offlineSince.value) this.note.value = t.sending.kept;
       await waitUntil(() => !offlineSince.value && walletId.value === this.wallet);
       const asksUser = isInTerminal();
       this.note.value = asksUser ? t.changes.inTerminal : "";
@@ -132,7 +133,7 @@ export class Change {
         markOffline();
       }
     }
-    this.note.value = this.accepted.value.proposed ? t.changes.proposed : "";
+    this.note.value = this.accepted.value.proposed ? t.sending.proposed : "";
     this.follow(this.accepted.value);
   }
 
@@ -171,7 +172,7 @@ export class Change {
     const stop = keepRunning([":transaction", `:${accepted.id}`], () =>
       this.transaction?.final ? copyChecks.run(refresh) : refresh());
     const timer = setTimeout(() => {
-      if (!this.transaction?.final) this.note.value = t.changes.slow;
+      if (!this.transaction?.final) this.note.value = t.sending.slow;
     }, SLOW_MS);
     await waitUntil(() => !this.isOpen && !this.isAlone.value);
     clearTimeout(timer);
@@ -195,7 +196,7 @@ export class Change {
     this.isAlone.value =
       state !== "waiting" && transaction.private === "only_here" && looksAfterNode();
     if (state !== this.state.value && !this.accepted.value?.proposed)
-      this.note.value = state === "waiting" ? t.changes.again : "";
+      this.note.value = state === "waiting" ? t.sending.again : "";
     if (state === "saved") this.isFinalAtOnce = false;
     this.state.value = state;
   }
@@ -233,7 +234,7 @@ export async function save(
   const makeActions = typeof actions === "function" ? actions : async () => [actions].flat();
   sendInTurn(() => change.send(makeActions, seen));
   await unlessOffline(() => waitUntil(() => !isUnsent(change)));
-  if (isUnsent(change)) change.note.value = t.changes.kept;
+  if (isUnsent(change)) change.note.value = t.sending.kept;
   if (!change.error) return change;
   allChanges.value = allChanges.value.filter((other) => other !== change);
   throw change.error;

@@ -2,6 +2,7 @@
 // The line below the grid: which rows are shown, what is not saved, and what the cell accepts.
 import type {VNode} from "preact";
 import {needsReason} from "../forms/reason";
+import {describePermanence} from "../registers/audience";
 import {t} from "../texts";
 import "../texts/en/forms";
 import "../texts/en/grid";
@@ -38,6 +39,8 @@ function findHint(editing: Editing): string {
   const {cursor, range, line} = editing.sheet;
   const draft = editing.editor.value?.cell.draft;
   if (editing.rowEdit?.questions.length) return editing.rowEdit.questions.join(" ");
+  if (draft?.isText && !draft.isPrivate && !draft.collection)
+    return `${describePermanence()} ${asSentence(draft.limits)}`;
   if (draft) return draft.collection ? asSentence(t.forms.search) : asSentence(draft.limits);
   if (cursor.corner.value) return t.grid.selectedCells(range.rowCount, range.columnCount);
   if (line.kind === "header" && hasColumnMenu(range.list, cursor.at.value.column))

@@ -165,11 +165,6 @@ const texts: Texts = {
   changes: {
     title: "Ihre Änderungen",
     allFinal: "Alle Änderungen sind gespeichert",
-    none: "Sie haben noch nichts geändert",
-    kept: "In diesem Tab aufbewahrt. Es wird gesendet, sobald der Server antwortet.",
-    again: "Das wird erneut gespeichert. Sie müssen nichts tun.",
-    slow: "Das ist noch nicht endgültig. Die Seite Netzwerk nennt den Grund.",
-    proposed: "Es gilt, sobald genug Admins es freigegeben haben.",
     inTerminal: "Bestätigen Sie es im Terminal.",
     offline: (time) => `Der Server antwortet seit ${time} nicht.`,
     offlineAdvice: "Was Sie speichern, bleibt in diesem Tab und wird später gesendet.",

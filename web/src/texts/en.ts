@@ -110,11 +110,6 @@ const texts = {
   changes: {
     title: "Your changes",
     allFinal: "All changes are saved",
-    none: "You have not changed anything yet",
-    kept: "Kept in this tab. It is sent as soon as the server answers.",
-    again: "This is being saved again. You do not need to do anything.",
-    slow: "This is not final yet. The Network page says why.",
-    proposed: "It takes effect when enough admins have approved it.",
     inTerminal: "Confirm it in the terminal.",
     offline: (time: string) => `No answer from the server since ${time}.`,
     offlineAdvice: "What you save is kept in this tab and sent as soon as it answers.",

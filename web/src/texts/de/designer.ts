@@ -219,7 +219,7 @@ const texts: DesignerTexts = {
     decimals: "Stellen",
     choices: "Auswahl, ein Wert je Zeile",
     oldRecordsGet: "Wert in alten Einträgen",
-    noValue: "keiner",
+    noValue: "ohne",
     differences: "Was sich ändert",
     isOld: "Eine frühere Version von jotchain hat dieses Register erstellt.",
     correctOld:

@@ -25,6 +25,13 @@ const texts: FormTexts = {
     selectPage: "Alle auf dieser Seite auswählen",
     select: (key) => `${key} auswählen`,
   },
+  sending: {
+    kept: "In diesem Tab aufbewahrt. Es wird gesendet, sobald der Server antwortet.",
+    again: "Das wird erneut gespeichert. Sie müssen nichts tun.",
+    slow: "Das ist noch nicht endgültig. Die Seite Netzwerk nennt den Grund.",
+    proposed: "Es gilt, sobald genug Admins es freigegeben haben.",
+    none: "Sie haben noch nichts geändert",
+  },
   forms: {
     value: "Wert",
     required: "Pflichtfeld",

@@ -210,7 +210,7 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     effects: {
       create: "Die Organisation nimmt ihr Personal ohne Admin auf und vergibt ihre Rollen selbst.",
       getsEarlier:
-        "Sie erhält alle nicht privaten Werte, auch frühere und gelöschte, und kann sie behalten.",
+        "Die Organisation erhält alle nicht privaten Werte, auch frühere und gelöschte, und kann sie behalten.",
       guard: (name) =>
         `Ein Admin allein kann eine solche Rolle dann nicht mehr vergeben, und ${name} auch nicht.`,
       grant: "Eine Rolle, die die Organisation verliert, gilt für ihr Personal nicht mehr.",

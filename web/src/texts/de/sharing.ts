@@ -103,7 +103,7 @@ const texts: SharingTexts = {
   },
   publishing: {
     introduction:
-      "Alle, die diesen Knoten erreichen, können ohne Anmeldung eine eingeschaltete Ansicht lesen oder ein eingeschaltetes Formular absenden.",
+      "Alle, die diesen Server erreichen, können ohne Anmeldung eine eingeschaltete Ansicht lesen oder ein eingeschaltetes Formular absenden.",
     none: "Nichts ist veröffentlicht.",
     noneAdvice:
       "Dazu öffnet ein Admin die Tabelle und wählt Mehr, dann „Veröffentlichen“ oder „Formular für Außenstehende“.",

@@ -85,8 +85,8 @@ const texts = {
     until: "Until",
     what: "What",
     all: "All",
-    rights: "Participants and rights",
-    contracts: "Contracts and functions",
+    rights: "People and rights",
+    contracts: "Registers and actions",
     person: "Person",
     organisation: "Organisation",
     action: "Action",
@@ -117,11 +117,11 @@ const texts = {
       `Proposed by ${proposer}, approved by ${admins}`,
     /** The records of the protocol, and their members. */
     subjects: {
-      wallet: "Participant",
+      wallet: "Person",
       role: "Role",
       organisation: "Organisation",
       organisations: "Organisations",
-      contract: "Contract",
+      contract: "Register",
       function: "Function",
     },
     parts: {

@@ -24,6 +24,13 @@ const texts = {
     selectPage: "Select all on this page",
     select: (key: string) => `Select ${key}`,
   },
+  sending: {
+    kept: "Kept in this tab. It is sent as soon as the server answers.",
+    again: "This is being saved again. You do not need to do anything.",
+    slow: "This is not final yet. The Network page says why.",
+    proposed: "It takes effect when enough admins have approved it.",
+    none: "You have not changed anything yet",
+  },
   forms: {
     value: "Value",
     required: "required",

@@ -166,7 +166,7 @@ const texts = {
     effects: {
       create: "The organisation lets its staff in and gives them its roles, without an admin.",
       getsEarlier:
-        "It gets all values that are not private, also earlier and deleted ones, and can keep them.",
+        "The organisation gets all values that are not private, also earlier and deleted ones, and can keep them.",
       guard: (name: string) =>
         `One admin alone can then no longer give such a role, and ${name} cannot give it.`,
       grant: "A role that the organisation loses no longer counts for its staff.",

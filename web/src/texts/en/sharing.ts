@@ -98,7 +98,7 @@ const texts = {
   },
   publishing: {
     introduction:
-      "Anybody who can reach this node can read a view or send a form that is switched on, without signing in.",
+      "Anybody who can reach this server can read a view or send a form that is switched on, without signing in.",
     none: "Nothing is published.",
     noneAdvice: "An admin opens a table and chooses More, and “Publish” or “Form for outsiders”.",
     showAll: "All views and forms",
