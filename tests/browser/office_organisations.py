@@ -82,6 +82,7 @@ admin.see("ID Serial Customer Owner", "thead")
 # An admin invites an organisation with one link.  The page of its manager continues by itself.
 admin.click("Organisations")
 admin.click("Invite an organisation")
+admin.see("gets all values that are not private, also earlier and deleted ones", "dialog")
 for text, fault in ("Alpha", "Begin with a small letter"), ("beta", "has this ID already"):
     admin.fill("Short ID", text)
     admin.see(fault)
