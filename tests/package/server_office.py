@@ -7,7 +7,7 @@ from machines import CHROMIUM_FLAG, Machine  # isort: split
 
 from browser.designer import create_register, design_register
 from browser.devtools import Browser
-from browser.organisations import Tally, ask_to_join, found_network, let_in
+from browser.organisations import Tally, ask_to_join, found_network, let_in, show_next_step
 from browser.transfer import close_dialog
 from harness import FOLDER, wait_for
 from releases.packages import find_new_archive
@@ -40,7 +40,7 @@ print(tally)
 assert tally.commands == 1 and len(tally.steps) + 7 <= 10, tally
 
 forest.run("systemctl", "start", "jotchain-backup.service")
-ada.go("#home")
+show_next_step(ada)
 ada.see("The backups would bring this node back.", ".survival")
 assert "Invite" not in ada.text(".survival")
 ada.go("#organisations")

@@ -296,7 +296,7 @@ export const STEPS = {
     await expect(fact(zoe, "Grade")).toContainText("hidden");
     await go(ivo, "records/courses/C1");
     await expect(button(ivo, /^Release: /)).toHaveCount(2);
-    await illustrate(ivo, "faculty_course", 720);
+    await illustrate(ivo, "faculty_course", 800);
     for (const name of [ZOE, TOM])
       await act(ivo, "records/courses/C1", `Release: Algebra, ${name}`);
     await expect(fact(zoe, "Grade")).toHaveText("5.0");

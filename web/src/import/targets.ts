@@ -43,14 +43,10 @@ export const listTables = (): TableTarget[] =>
  */
 export function listActions(table: string): LedgerFunction[] {
   const usual = findImport(table);
-  const place = (one: LedgerFunction): number =>
-    one === usual
-      ? describeAction(one.name)?.verb === "update"
-        ? 2
-        : 0
-      : mayAddWith(one, table)
-        ? 1
-        : 3;
+  function place(one: LedgerFunction): number {
+    if (one !== usual) return mayAddWith(one, table) ? 1 : 3;
+    return describeAction(one.name)?.verb === "update" ? 2 : 0;
+  }
   return functions.value
     .filter((one) => {
       const tables = listTablesOf(one);

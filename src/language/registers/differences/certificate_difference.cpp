@@ -46,7 +46,7 @@ void describe_stated_day(const Table& table, const std::optional<Certificate>& b
         (before && table.lineage.current_name(before->until) == after.until))
         return;
     result.say({"certificate.stated",
-                "A certificate of {} ends on the day in {}, which is not private once it is "
+                "A certificate of {} ends on the day in {}, which becomes public when it is "
                 "issued. One that was issued without a last day is out of date after that day."},
                table.name, after.until);
 }

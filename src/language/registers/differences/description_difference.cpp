@@ -31,7 +31,7 @@ Sentence name_audience(Audience audience) {
                 {"audience.owner", "private, for its owner and the organisations that it names"});
         case Audience::role:
             return make_sentence({"audience.role", "private, for all readers of its table"});
-        case Audience::everyone: return make_sentence({"audience.everyone", "not private"});
+        case Audience::everyone: return make_sentence({"audience.everyone", "public"});
     }
     std::unreachable();
 }

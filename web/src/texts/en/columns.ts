@@ -145,6 +145,10 @@ const texts = {
     sentences: {
       "subject.member": "$1 in $2",
       "subject.argument": "The field $1 of $2",
+      "audience.everyone": "not private",
+      "certificate.stated":
+        "A certificate of $1 ends on the day in $2, which is not private once it is issued. " +
+        "One that was issued without a last day is out of date after that day.",
       "callers.all": "everyone",
       "callers.roles": "those with the role $1",
       "certificate.until":
