@@ -280,7 +280,9 @@ class Page(Tab):
         """Afterwards, the page is the same as before."""
         if self.run("!!document.querySelector('.me .face')"):
             self.go("#sign-in")
-            self.click("Sign out")
+            # The session can end by itself meanwhile, if the person has got a new key.
+            self.wait("the end of the session", f"""{find(BUTTONS, "Sign out", None)}?.click(),
+                      document.body.innerText.includes("Open your wallet")""")
         self.open_wallet(person.wallet_file)
         self.see(person.name, ".me")
 

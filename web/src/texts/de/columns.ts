@@ -145,6 +145,10 @@ const texts: ColumnTexts = {
     sentences: {
       "subject.member": "$1 in $2",
       "subject.argument": "Das Feld $1 von $2",
+      "audience.everyone": "nicht privat",
+      "certificate.stated":
+        "Ein Zertifikat für $1 endet am Tag in $2, der ab dem Ausstellen nicht privat ist. " +
+        "Eines, das ohne letzten Tag ausgestellt wurde, ist nach diesem Tag veraltet.",
       "callers.all": "alle",
       "callers.roles": "alle mit der Rolle $1",
       "certificate.until":
