@@ -118,6 +118,7 @@ test("a formula shows the label of a choice, and leaves other texts alone", () =
 test("the column of a stated last day has its label", () => {
   const wording = "A certificate of {} ends on the day in {}.";
   assert.deepEqual(summarise({}, say("certificate.stated", wording, "licences", "status_2")), [
-    "A certificate of Licences ends on the day in Status.",
+    "A certificate of Licences ends on the day in Status, which is not private once it is issued. " +
+      "One that was issued without a last day is out of date after that day.",
   ]);
 });
