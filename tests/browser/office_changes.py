@@ -141,7 +141,7 @@ def check_node_that_is_killed():
     ivo.see("C2 Saving…")
     witness.start("--vote", link=node.magnet, mine=False)
     wait_for_peers(*nodes)
-    ivo.see_no("not final yet")
+    ivo.see_no("Saving…")
     ivo.see("All changes are saved")
     assert count_transactions() == before + 2 and set(node.records("courses")) == {"C1", "C2"}
 

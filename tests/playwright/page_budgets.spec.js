@@ -66,7 +66,7 @@ test.describe(() => {
           (page) => page.locator("main select").first().selectOption("licences"),
           /(certificate|Zertifikat).*: /,
         ],
-        warning: /cannot be removed|nicht mehr von seiner|QR|Without a|Ohne /,
+        warning: /cannot be removed|nicht mehr von seiner|QR/,
       },
       {name: "certificates", address: "certified/licences"},
       {name: "role", address: "rights", open: [/: .*[Cc]lerk.* (in|bei) /]},

@@ -20,7 +20,7 @@ import {acceptsReaders} from "./readers";
 import {client, isInTerminal, walletId} from "./session";
 import {waitUntil} from "./wait_until";
 
-/** A clerk reads "Saved" for `final`, and "Saved, not final yet" for `saved`. */
+/** A clerk reads "Saved" for `final`, and "Saving…" for `saved`. */
 export type ChangeState = "waiting" | "saved" | "final" | "refused";
 export type Description = {
   /** What was done, for "Your changes". */

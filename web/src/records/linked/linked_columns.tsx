@@ -32,8 +32,8 @@ const makeTitleColumn = ({name, scope}: Member): TableColumn => ({
 });
 
 /**
- * Leaves out the empty and the hidden columns, and puts the title in place of a technical key.  If the table has
- * main columns, a phone shows only those.
+ * Leaves out the empty and the hidden columns, and puts the title in place of a technical key.  If
+ * the table has main columns, a phone shows only those.
  */
 export function reduceColumns(
   [first, ...others]: TableColumn[],
