@@ -145,15 +145,27 @@ test("a shared computer deposits nothing, and warns before it signs out", async 
   const requests = [];
   page.on("request", (request) => requests.push(request.url()));
   await signIn(page, node);
+  // The clock stands still, so that a slow computer cannot use up the minute of the warning.
   const skip = (minutes) =>
     page.evaluate((ms) => {
-      const now = performance.now.bind(performance);
-      performance.now = () => now() + ms;
+      const later = Math.ceil(performance.now()) + ms;
+      performance.now = () => later;
     }, minutes * 60_000);
   const warning = page.getByText("You will be signed out in a minute");
+  await skip(0);
   await openTable(page, "Members");
   await typeInto(page, "M010", "City", "Turku");
   await expect(page.getByLabel("Reason")).toBeVisible();
+
+  await test.step("a key also ends a warning that is still loading", async () => {
+    const loading = new Promise((resolve) => page.route("**/idle_warning-*", resolve));
+    await skip(14);
+    const route = await loading;
+    await page.keyboard.press("Shift");
+    await route.continue();
+    await page.evaluate((url) => import(url).then(() => {}), route.request().url());
+    await expect(warning).toBeHidden();
+  });
   await skip(14);
   await expect(warning).toBeVisible();
   await checkAccessibility(page, "idle_soon");

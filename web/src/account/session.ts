@@ -75,13 +75,16 @@ export async function startSessions() {
   else if (localStorage[OWN_SESSION_KEY])
     await import("./own_session").then((one) => one.resumeOwnSession(), () => {});
   showSignInAfterSessions();
+  let showWarning: (() => void) | undefined;
   watchIdleTime(() => {
     applicant.value = undefined;
     // A session that all tabs share has its own clock.
     if (walletId.value && !client.signer?.logOut) signOut("idle");
   }, undefined, () => {
-    if (walletId.value && !("isLocked" in client.signer!))
-      import("./idle_warning").then((one) => one.showIdleWarning(), () => {});
+    if (!walletId.value || "isLocked" in client.signer!) return;
+    // The next call shows a warning that has to be loaded, because a key can arrive meanwhile.
+    if (showWarning) showWarning();
+    else import("./idle_warning").then((one) => showWarning = one.showIdleWarning, () => {});
   });
 }
 
