@@ -47,6 +47,11 @@ WEB_DESCRIPTION = re.compile(
     r'description|forms|initial|labels|member|powerful_roles|predecessors|replaced|rights|schema|signs|singular|'
     r'unique|variable|views|was)"|client\.contracts\(|/v1/contracts|\bcontract\??\.collections\b|\)\.entry\b|'
     r'\bContract\b[^;]*"jotchain/types"|"jotchain/(sign_offs|collection_description)|exists\(\$\{|revision > 1')
+# It also gets the types of columns and arguments.  These files read a schema that comes from no answer of the node.
+WEB_SCHEMA_READERS = (*WEB_VERIFIERS, "members/signed_arguments.ts")
+WEB_SCHEMA = re.compile(
+    r'\b(propertiesOf|privateSchema|fileLimits|readDecimalRange)\(|\b[sS]chema\)?[?!]?\.\w|"(properties|enum|format)"|'
+    r'\bparams[?!]?\.(properties|required)\b|\.enum\b|\b(minLength|maxLength|minItems|maxItems)\b(?!=)')
 PRINTS = re.compile(r"\b(stdout|stderr|std::c(out|err|log)|(fmt|std)::print(ln)?|(?<![.>])(printf|puts)(?=\())\b")
 MAY_PRINT = "log store/system_disk"  # the second one ends the process with a message
 # Only the module os may close descriptors, sync files and start processes.  Classes have their own `close` and `fork`,
@@ -190,6 +195,9 @@ def check_web_descriptions(root: pathlib.Path) -> Iterator[str]:
                 found := WEB_DESCRIPTION.search(path.read_text())):
             yield (f"{name}: do not read the stored description of a contract, as in {' '.join(found[0].split())}. "
                    "Use the types of state/descriptions.ts, and let the node add what they lack.")
+        if not name.removeprefix("web/src/").startswith(WEB_SCHEMA_READERS) and (
+                found := WEB_SCHEMA.search(path.read_text())):
+            yield f"{name}: do not read a JSON Schema, as in {found[0]}. Use the `type` that the node serves."
 
 
 def check_folders(root):
@@ -322,6 +330,8 @@ def self_test():
         "web/src/state/deep/t.ts": ['await import("../../home/page");', "state is below home"],
         "web/src/table/w.ts": ['memberOf(find(name),\n  "checks");', "do not read the stored description"],
         "web/src/table/x.ts": ["await client.contracts();", "do not read the stored description"],
+        "web/src/table/y.ts": ['if (column.schema.type === "integer") return;', "do not read a JSON Schema"],
+        "web/src/table/z.ts": ["const names = called.params.required;", "do not read a JSON Schema"],
         "web/src/unlisted/u.ts": ["export {};", "add the folder unlisted"],
         "src/foundation/CMakeLists.txt": ["jot_module(base PURE USES node)", "because app is a higher layer"],
         "src/protocol/CMakeLists.txt": ["jot_module(rules PURE USES base)\njot_module(clock)", "clock must be PURE"],

@@ -40,20 +40,21 @@ test("what is not an API key stays out of the command", () => {
     assert.equal(readArguments(writeCurl({url: "u"}, key))[1], "Authorization: Bearer variable");
 });
 
-test("an example fits its schema", () => {
-  for (const [schema, expected] of [
-    [{type: "string", maxLength: 3}, "123"],
-    [{type: "string", minLength: 13}, "Example-123xx"],
-    [{type: "string", enum: ["North", "South"]}, "North"],
-    [{type: "string", format: "decimal:2"}, "1.00"],
-    [{type: "string", format: "date"}, "2027-01-25"],
-    [{type: "string", format: "instant"}, "2027-01-25T12:00:00Z"],
-    [{type: "string", format: "ref:holders"}, "H1"],
-    [{type: "string", format: "ref:empty"}, undefined],
-    [{type: "integer", minimum: 1900}, 1900],
-    [{type: "integer", maximum: -5}, -5],
-    [{type: "array", minItems: 1, items: {type: "boolean"}}, [true]],
-    [{type: "object", properties: {a: {type: "integer"}, b: {}}, required: ["a"]}, {a: 1}],
+test("an example fits its type", () => {
+  for (const [type, expected] of [
+    [{kind: "string", max: 3}, "123"],
+    [{kind: "string", min: 13}, "Example-123xx"],
+    [{kind: "email", min: 3, max: 254}, "Example-123@example.org"],
+    [{kind: "choice", choices: ["North", "South"]}, "North"],
+    [{kind: "decimal", decimals: 2}, "1.00"],
+    [{kind: "date"}, "2027-01-25"],
+    [{kind: "time"}, "2027-01-25T12:00:00Z"],
+    [{kind: "ref", target: "holders"}, "H1"],
+    [{kind: "ref", target: "empty"}, undefined],
+    [{kind: "int", min: 1900}, 1900],
+    [{kind: "int", max: -5}, -5],
+    [{kind: "list", min: 1, items: {kind: "bool"}}, [true]],
+    [{kind: "object", parts: {a: {kind: "int"}, b: {kind: "any"}}, required: ["a"]}, {a: 1}],
   ])
-    assert.deepEqual(makeExample(schema, SAMPLES), expected, JSON.stringify(schema));
+    assert.deepEqual(makeExample(type, SAMPLES), expected, JSON.stringify(type));
 });

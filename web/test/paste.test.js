@@ -11,9 +11,9 @@ import {
 } from "../src/table/paste/range_text";
 
 const MEMBERS = [
-  {name: "id", schema: {type: "string"}},
-  {name: "year", schema: {type: "integer"}},
-  {name: "note", schema: {type: "string"}},
+  {name: "id", kind: "string"},
+  {name: "year", kind: "int"},
+  {name: "note", kind: "string"},
 ];
 const ANA = {key: "A", value: {id: "A", year: 2024, note: "paid"}};
 const BO = {key: "B", value: {id: "B", year: 2025, note: '=1+1\n"due"'}};
@@ -90,9 +90,9 @@ test("only a range that the grid has copied names its decimal mark", () => {
 });
 
 const writeTable = (...rows) => `<table>${rows.map((row) => `<tr>${row}</tr>`).join("")}</table>`;
-const MONEY = {type: "string", format: "decimal:2"};
-const pasteColumn = (plain, html, schema = MONEY, mark = ".") =>
-  writeNumbers(readRange(plain, html), [{schema}], mark).flat();
+const MONEY = {kind: "decimal", declared: {decimals: 2}};
+const pasteColumn = (plain, html, column = MONEY, mark = ".") =>
+  writeNumbers(readRange(plain, html), [column], mark).flat();
 
 test("the HTML says whether a quote mark belongs to the text", () => {
   const plain = '"spare oar\r\nfender 8"\r\nrope\r\n';
@@ -106,7 +106,7 @@ test("the HTML says whether a quote mark belongs to the text", () => {
   assert.deepEqual(pasteColumn(plain, two), ["spare oar\nfender 8", "rope"]);
 });
 
-for (const [shown, attribute, pasted, schema, mark] of [
+for (const [shown, attribute, pasted, column, mark] of [
   ["8", 'sdval="7.65"', "7.65"],
   ["8", 'sdval="7,65"', "7,65", MONEY, ","],
   ["7.7", 'x:num="7.6500000000000004"', "7.65"],
@@ -114,15 +114,15 @@ for (const [shown, attribute, pasted, schema, mark] of [
   ["($1,200)", 'sdval="-1200.4"', "-1200.40"],
   ["71.43", 'sdval="71.4285714285714"', "71.43"],
   ["1", 'sdval="1.234"', "1.2340"],
-  ["8", 'sdval="7.65"', "7.65", {type: "integer"}],
-  ["007", 'sdval="7"', "007", {type: "string"}],
+  ["8", 'sdval="7.65"', "7.65", {kind: "int"}],
+  ["007", 'sdval="7"', "007", {kind: "string"}],
   ["25.01.2028", 'sdval="46777"', "25.01.2028"],
   ["12%", 'sdval="0.12"', "12%"],
   ["8", 'sdval="1e999"', "8"],
 ]) {
   test(`${shown} with ${attribute} is pasted as ${pasted}`, () => {
     const html = writeTable(`<td ${attribute}><b>${shown}</b></td>`);
-    assert.deepEqual(pasteColumn(shown, html, schema, mark), [pasted]);
+    assert.deepEqual(pasteColumn(shown, html, column, mark), [pasted]);
   });
 }
 

@@ -6,8 +6,8 @@ import {isNodeWallet, listNeededRoles} from "../src/registers/people";
 const isCaller = (member) => ({member, op: "eq", variable: "caller"});
 const makeTables = (table, roles, where) =>
   [
-    {name: "rooms", columns: [{name: "keeper", schema: {format: "wallet"}}]},
-    {name: "visits", columns: [{name: "room", schema: {format: "ref:rooms"}}]},
+    {name: "rooms", columns: [{name: "keeper", target: ""}]},
+    {name: "visits", columns: [{name: "room", target: "rooms"}]},
     {name: "guests", columns: []},
   ].map((one) => (one.name === table ? {...one, rights: {read: [{roles, where}]}} : one));
 const needs = (...right) => listNeededRoles(makeTables(...right), ["rooms.keeper"]);

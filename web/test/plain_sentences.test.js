@@ -7,15 +7,15 @@ import {ContractWords} from "../src/registers/contract_words";
 /** Returns as much of the node's `Register` as these rules use. */
 function makeContract(changed = {}) {
   const labels = {"licences.status_2": "Status", "payments.fee": "Paid", ...changed};
-  const makeTable = (table, schemas) => ({
+  const makeTable = (table, types) => ({
     name: table,
     label: "",
-    columns: Object.entries(schemas).map(([name, schema]) => ({
+    columns: Object.entries(types).map(([name, type]) => ({
       name,
       path: name,
-      schema,
+      type,
       label: labels[`${table}.${name}`] ?? "",
-      choices: (schema.enum ?? []).map((value) => ({
+      choices: (type.choices ?? []).map((value) => ({
         value,
         label: labels[`${table}.${name}=${value}`] ?? "",
       })),
@@ -23,8 +23,8 @@ function makeContract(changed = {}) {
   });
   return {
     tables: [
-      makeTable("licences", {status_2: {enum: ["ok"]}, fee: {}}),
-      makeTable("payments", {licence: {format: "ref:licences"}, fee: {}}),
+      makeTable("licences", {status_2: {choices: ["ok"]}, fee: {}}),
+      makeTable("payments", {licence: {target: "licences"}, fee: {}}),
     ],
     actions: [
       {name: "create_licence", label: "", verb: "create", table: "licences"},

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from "node:assert/strict";
 import {test} from "node:test";
-import {cases, schemas} from "../../tests/value_cases.json";
+import {cases, types} from "../../tests/value_cases.json";
 import {DATE_TYPE} from "../src/registers/types/date";
 import {makeDecimalType} from "../src/registers/types/decimal";
 import {makeEmailType} from "../src/registers/types/email";
@@ -12,11 +12,11 @@ import {makeTextType} from "../src/registers/types/text";
 import {t} from "../src/texts";
 
 const TYPES = {
-  count: makeIntegerType(schemas.count),
+  count: makeIntegerType(types.count),
   date: DATE_TYPE,
-  email: makeEmailType(schemas.email),
-  grade: makeDecimalType(1, schemas.grade),
-  prose: makeTextType(schemas.prose, false),
+  email: makeEmailType(types.email),
+  grade: makeDecimalType(types.grade),
+  prose: makeTextType(types.prose, false),
   time: findInstantType("UTC"),
 };
 const label = "Field";

@@ -901,6 +901,7 @@ export interface components {
             version: number;
             /** @description The JSON Schema of the arguments. */
             params: Record<string, unknown>;
+            parameters: components["schemas"]["RegisterType"];
             roles: string[];
             collections: string[];
             id: components["schemas"]["Hash"];
@@ -923,6 +924,7 @@ export interface components {
             version: number;
             /** @description The JSON Schema of the arguments. */
             params: Record<string, unknown>;
+            parameters: components["schemas"]["RegisterType"];
             roles: string[];
             collections: string[];
             id: components["schemas"]["Hash"];
@@ -2359,15 +2361,59 @@ export interface components {
             /** @description Forms no longer offer it. */
             retired: boolean;
         };
-        /** @description A column, or a part of one that has objects. */
+        /** @enum {string} */
+        RegisterKind: "string" | "text" | "email" | "choice" | "ref" | "int" | "decimal" | "date" | "time" | "bool" | "wallet" | "organisation" | "file" | "list" | "object" | "any";
+        /** @description What a schema says about a value. For a private value, it describes the plain one. */
+        RegisterType: {
+            kind: components["schemas"]["RegisterKind"];
+            private?: boolean;
+            /** @description Of a whole number, or of the length of a text or a list. */
+            min?: number;
+            max?: number;
+            decimals?: number;
+            /** @description The least and the greatest decimal. */
+            range?: string[];
+            /** @description The text must be usable as the key of a record. */
+            key?: boolean;
+            /** @description The table to which it refers. */
+            target?: string;
+            /** @description All values that it allows. */
+            choices?: unknown[];
+            /** @description If it is empty, all are allowed. */
+            media_types?: string[];
+            bytes_max?: number;
+            items?: components["schemas"]["RegisterType"];
+            parts?: {
+                [key: string]: components["schemas"]["RegisterType"];
+            };
+            /** @description The parts that it must have. */
+            required?: string[];
+            /**
+             * @description What a text probably is, by its name, its length or its hints.
+             * @enum {string}
+             */
+            presumed?: "date" | "wallet";
+            title?: string;
+            description?: string;
+        };
+        /** @description How the type of a column can change. */
+        RegisterChanges: {
+            /** @description Those that it can get. `number` is a number of the office, and a decimal can only get more decimals. */
+            kinds: string[];
+            length: boolean;
+            privacy: boolean;
+        };
+        /** @description A column, or a part of one that has objects. Only a column has `schema`, `type` and `changes`. */
         RegisterColumn: {
             name: string;
             /** @description Such as `readings.nominal`. */
             path: string;
             label: string;
             comment: string;
-            /** @description That of the stored value, or of the result of a derived column. A part has none. */
+            /** @description That of the stored value, or of the result of a derived column. */
             schema?: unknown;
+            type?: components["schemas"]["RegisterType"];
+            changes?: components["schemas"]["RegisterChanges"];
             private: boolean;
             /** @description The table to which it refers. */
             target: string;
@@ -2550,6 +2596,8 @@ export interface components {
             shared: boolean;
             /** @description It is being retired, and takes no writes. */
             closed: boolean;
+            /** @description A record is no object, and its one column is all of it. */
+            single_value?: boolean;
             /** @description Its records are confidential ballots, so only nodes should have its reading role. */
             secret_choices?: boolean;
             /** @enum {string} */
@@ -3754,6 +3802,9 @@ export type RegisterCertificate = components['schemas']['RegisterCertificate'];
 export type RegisterCertificateRows = components['schemas']['RegisterCertificateRows'];
 export type RegisterCheck = components['schemas']['RegisterCheck'];
 export type RegisterChoice = components['schemas']['RegisterChoice'];
+export type RegisterKind = components['schemas']['RegisterKind'];
+export type RegisterType = components['schemas']['RegisterType'];
+export type RegisterChanges = components['schemas']['RegisterChanges'];
 export type RegisterColumn = components['schemas']['RegisterColumn'];
 export type RegisterCondition = components['schemas']['RegisterCondition'];
 export type RegisterForm = components['schemas']['RegisterForm'];

@@ -66,19 +66,6 @@ bool is_calendar_date(const std::string& text) {
     return contract::parse_date(known).has_value();
 }
 
-/// It allows all scripts, unlike the stricter test for the recipients of a node's own mail.
-bool is_email_address(std::string_view text) {
-    const auto is_separator = [](unsigned char c) {
-        return c <= ' ' || std::string_view{",;<>"}.contains(static_cast<char>(c));
-    };
-    const auto at = text.find('@');
-    if (at == 0 || at == std::string_view::npos || std::ranges::any_of(text, is_separator))
-        return false;
-    const auto domain = text.substr(at + 1);
-    return domain.contains('.') && !domain.contains('@') && !domain.contains("..") &&
-           !domain.starts_with('.') && !domain.ends_with('.');
-}
-
 /// A browser's field makes the year 85 of the keys 030485.
 bool has_early_year(const ColumnType& type, const Json& value) {
     if (!type.is(kDateType) && !type.is(kInstantType)) return false;
@@ -89,10 +76,8 @@ bool has_early_year(const ColumnType& type, const Json& value) {
 }  // namespace
 
 bool is_mistyped_address(const ColumnType& type, std::string_view text) {
-    const auto name = text.substr(0, text.find('@'));
-    return type.is_email && is_email_address(text) &&
-           (name.contains(':') || name.contains("..") || name.starts_with('.') ||
-            name.ends_with('.'));
+    return type.pattern != nullptr && type.pattern->matches(text) &&
+           type.pattern->is_mistyped(text);
 }
 
 std::string exchange_marks(std::string number, const Locale& locale) {
@@ -106,7 +91,8 @@ std::expected<Json, Mistake> convert_text(const ColumnType& type, const std::str
                                           const Locale& locale) {
     if (!base::is_utf8(text) || text.contains('\0'))
         return std::unexpected{Mistake::bad_characters};
-    if (type.is_email && !is_email_address(text)) return std::unexpected{Mistake::no_email_address};
+    if (type.pattern != nullptr && !type.pattern->matches(text))
+        return std::unexpected{Mistake::not_of_pattern};
     auto spelt = respell_local_text(type, text, locale);
     if (!spelt) return std::unexpected{spelt.error()};
     if (type.is(kDateType) && !has_date_form(*spelt)) return std::unexpected{Mistake::not_of_type};
@@ -134,7 +120,7 @@ std::expected<Json, Mistake> read_value(const ColumnType& type, const contract::
     auto value = convert_text(type, text, locale);
     if (!value) return value;
     if (locale.spelling != Locale::Spelling::stored && is_mistyped_address(type, text))
-        return std::unexpected{Mistake::no_email_address};
+        return std::unexpected{Mistake::not_of_pattern};
     if (!fits_schema(schema, *value)) return std::unexpected{Mistake::outside_schema};
     if (type.is_private && !fits_disclosure(*value))
         return std::unexpected{Mistake::too_many_bytes};

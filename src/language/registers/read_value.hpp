@@ -20,7 +20,7 @@ enum class Mistake : std::uint8_t {
     bad_characters,  // the text is not UTF-8, or has a zero byte
     not_of_type,     // it is not spelt as a date, or as a decimal of the locale
     no_such_day,
-    no_email_address,
+    not_of_pattern,  // see TextPattern
     early_year,      // a person's date or time is before the year 1000
     skipped_time,    // the clocks of the zone are put forward over it
     outside_schema,  // by its type, choices, length or range

@@ -7,6 +7,7 @@
 
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
+#include "registers/types/type_json.hpp"
 #include "tests/source_tree.hpp"
 
 namespace registers {
@@ -37,12 +38,10 @@ std::expected<base::Json, Mistake> read_value_case(const base::Json& schema,
 
 TEST(ReadValue, passes_the_cases_of_all_clients) {
     namespace loose = base::loose;
-    const std::map<std::string, Mistake> mistakes{{"early_year", Mistake::early_year},
-                                                  {"no_email_address", Mistake::no_email_address},
-                                                  {"no_such_day", Mistake::no_such_day},
-                                                  {"not_of_type", Mistake::not_of_type},
-                                                  {"outside_schema", Mistake::outside_schema},
-                                                  {"too_many_bytes", Mistake::too_many_bytes}};
+    const std::map<std::string, Mistake> mistakes{
+        {"early_year", Mistake::early_year},         {"not_of_pattern", Mistake::not_of_pattern},
+        {"no_such_day", Mistake::no_such_day},       {"not_of_type", Mistake::not_of_type},
+        {"outside_schema", Mistake::outside_schema}, {"too_many_bytes", Mistake::too_many_bytes}};
     const auto file = base::parse_json(source_tree::read("tests/value_cases.json")).value();
     const auto& cases = loose::items_or_none(loose::member_or_null(file, "cases"));
     ASSERT_FALSE(cases.empty());
@@ -55,6 +54,12 @@ TEST(ReadValue, passes_the_cases_of_all_clients) {
             expected = std::unexpected{mistakes.at(loose::text_or_empty(one, "mistake"))};
         EXPECT_TRUE(read_value_case(schema, one) == expected) << base::write_json(one);
     }
+}
+
+TEST(ReadValue, has_the_types_that_the_page_gets_for_its_cases) {
+    const auto file = base::parse_json(source_tree::read("tests/value_cases.json")).value();
+    for (const auto& [name, schema] : base::loose::members_or_none(file, "schemas"))
+        EXPECT_EQ(write_type(schema), base::loose::part_or_null(file, {"types", name})) << name;
 }
 
 TEST(ReadValue, takes_exactly_the_private_values_that_fit_a_disclosure) {

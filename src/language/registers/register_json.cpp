@@ -6,6 +6,8 @@
 
 #include "registers/access/readers.hpp"
 #include "registers/parser/parser.hpp"
+#include "registers/types/changes.hpp"
+#include "registers/types/type_json.hpp"
 
 namespace registers {
 
@@ -147,7 +149,11 @@ class RegisterWriter {
                                   {"target", column.type.target},
                                   {"unique", column.is_unique}});
         if (column.number_pattern) json.set("number_pattern", *column.number_pattern);
-        if (!column.schema.is_null()) json.set("schema", column.schema);
+        if (!column.schema.is_null()) {
+            json.set("schema", column.schema);
+            json.set("type", write_type(column.schema, column.name));
+            json.set("changes", write_changes(column));
+        }
         if (!column.default_value.is_null()) json.set("default", column.default_value);
         if (table.lineage.defaults.contains(path))
             json.set("stored_default", table.lineage.defaults.at(path));
@@ -253,6 +259,7 @@ class RegisterWriter {
                                   {"singular", table.singular},
                                   {"singular_label", write(table.singular_labels)},
                                   {"title", table.title}});
+        if (!table.has_objects && !table.columns.empty()) json.set("single_value", true);
         if (has_ballots(table)) json.set("secret_choices", true);
         if (!table.menu_group.empty()) json.set("menu_group", table.menu_group);
         if (table.number_pattern) json.set("number_pattern", *table.number_pattern);

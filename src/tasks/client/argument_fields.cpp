@@ -17,6 +17,7 @@
 #include "contract/disclosure.hpp"
 #include "contract/file_schema.hpp"
 #include "registers/schema.hpp"
+#include "registers/types/type_json.hpp"
 #include "registers/types/value_type.hpp"
 #include "templates/catalog.hpp"
 
@@ -75,7 +76,7 @@ std::string describe_value_mistake(Mistake mistake, const Json& schema, const st
         case Mistake::too_many_bytes:
             return path + " is too long. A private value has at most 12,000 bytes as JSON in "
                           "UTF-8, where a letter can need several bytes.";
-        case Mistake::no_email_address:
+        case Mistake::not_of_pattern:
         case Mistake::skipped_time:
         case Mistake::outside_schema: break;
     }
@@ -248,16 +249,8 @@ bool ArgumentField::has_format(FormatKind kind) const {
 
 bool ArgumentField::is_date() const {
     if (about.is_generated || schema.find("format")) return has_format(FormatKind::date);
-    if (text_of(schema, "type") != "string") return false;
-    for (const char* name : {"description", "title"}) {
-        const auto hint = schema.find(name) ? text_of(schema, name) : "";
-        if (hint.contains("YYYY-MM-DD")) return !hint.contains(":MM") && !hint.contains(":mm");
-    }
-    const auto& name = steps.back();
-    return schema_limit(schema, "minLength", 0) == 10 &&
-           schema_limit(schema, "maxLength", 0) == 10 &&
-           (templates::find_word(name).is_birth_date || name == "day" || name == "date" ||
-            name.ends_with("_date"));
+    return registers::is_presumed_date(
+        schema, templates::find_word(steps.back()).is_birth_date ? "date" : steps.back());
 }
 
 std::string ArgumentField::describe() const {

@@ -18,6 +18,7 @@
 #include "design/source_edits.hpp"
 #include "design/text_length.hpp"
 #include "design/upgrading/corrections.hpp"
+#include "registers/types/changes.hpp"
 #include "tables/fields/field_reader.hpp"
 #include "text/normal_form.hpp"
 
@@ -27,25 +28,17 @@ using base::Json;
 
 namespace {
 
+registers::ChangingType to_changing_type(const auto& type) {
+    return {type.kind, type.decimals, type.is_private};
+}
+
 bool has_same_type(const Member& old, const NewType& next) {
-    return old.kind == next.kind && (old.kind != Kind::decimal || old.decimals == next.decimals);
+    return to_changing_type(old).has_values_of(to_changing_type(next));
 }
 
 bool is_convertible(const Member& old, const NewType& next) {
-    const auto is_one_of = [](Kind kind, std::initializer_list<Kind> kinds) {
-        return std::ranges::count(kinds, kind) > 0;
-    };
-    if (next.kind == Kind::number)
-        return is_one_of(old.kind, {Kind::string, Kind::text, Kind::integer});
-    if (has_same_type(old, next) && next.characters) return true;
-    if (has_same_type(old, next))
-        return old.is_private != next.is_private && old.kind != Kind::ref &&
-               (old.kind != Kind::file || old.is_private);
-    if (is_one_of(old.kind, {Kind::integer, Kind::decimal}))
-        return next.kind == Kind::decimal && next.decimals > old.decimals;
-    return is_one_of(old.kind, {Kind::string, Kind::text, Kind::choice}) &&
-           is_one_of(next.kind, {Kind::email, Kind::choice, Kind::integer, Kind::decimal,
-                                 Kind::date, Kind::boolean, Kind::ref});
+    return (has_same_type(old, next) && next.characters) ||
+           registers::is_convertible(to_changing_type(old), to_changing_type(next));
 }
 
 void require_changeable(EditedCollection& edited, const Member& old, const NewType& next) {

@@ -9,6 +9,7 @@
 #include "lang/compiler.hpp"
 #include "registers/differences/record_hazards.hpp"
 #include "registers/parser/parser.hpp"
+#include "registers/types/changes.hpp"
 #include "tables/remark.hpp"
 #include "workbench/testing.hpp"
 
@@ -16,6 +17,7 @@ namespace design {
 
 namespace {
 
+using base::Json;
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
@@ -66,6 +68,59 @@ std::vector<std::string> list_tool_hazards(const std::string& before, const std:
     };
     return registers::find_record_hazards({*describe(before), "the last version"},
                                           {*describe(after)});
+}
+
+TEST(Conversion, accepts_exactly_the_changes_that_the_node_lists) {
+    for (const std::string declared : {"a?: string(1..9)",
+                                       "a?: private text(1..99)",
+                                       "a?: email",
+                                       "a?: private email",
+                                       R"(a?: string("x", "y"))",
+                                       "a?: ref rooms",
+                                       "a?: int",
+                                       "a?: decimal(2)",
+                                       "a?: decimal(9)",
+                                       "a?: date",
+                                       "a?: time",
+                                       "a?: bool",
+                                       "a?: wallet",
+                                       "a?: organisation",
+                                       "a?: file(1 MB)",
+                                       "a?: private file(1 MB)",
+                                       "a?: private [int](0..3)",
+                                       "a?: { b: private int; }",
+                                       "a = id * 2",
+                                       "a: int initial 0",
+                                       "a: number unique"}) {
+        const auto source = "contract c version 1; collection rooms { key id: key; create; }\n"
+                            "collection tools { key id: int; " +
+                            declared + "; create, update by clerk; }";
+        const auto compiled = lang::compile(source);
+        ASSERT_TRUE(compiled) << lang::format_diagnostic(compiled.error()[0], source, "changed");
+        const auto column = registers::parse_register(*compiled)->table("tools").column("a");
+        const auto changes = registers::write_changes(column);
+        const auto accepts = [&](Kind kind, std::size_t decimals, bool is_private) {
+            const NewType type{kind, is_private, decimals, {"x"}, "rooms"};
+            try {
+                edit_source(
+                    source,
+                    {{{"tools", ConvertColumn{.column = "a", .type = type, .old_label = "Old"}}}});
+                return true;
+            } catch (const tables::ImportError&) {
+                return false;
+            }
+        };
+        const auto own = registers::read_declared_kind(column.plain_schema());
+        const bool is_private = column.has_private_part();
+        Json::Array accepted;
+        for (const Kind kind : registers::list_kinds())
+            if (accepts(kind, 9,
+                        is_private && (kind == own || (kind != Kind::ref && kind != Kind::number))))
+                accepted.emplace_back(std::string{registers::name_kind(kind)});
+        EXPECT_EQ(base::write_json(*changes.find("kinds")), base::write_json(accepted)) << declared;
+        const auto decimals = static_cast<std::size_t>(column.type.decimals);
+        EXPECT_EQ(*changes.find("privacy"), Json{accepts(own, decimals, !is_private)}) << declared;
+    }
 }
 
 TEST(Conversion, gives_the_place_and_the_uses_of_a_member_to_its_successor) {

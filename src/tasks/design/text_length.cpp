@@ -9,6 +9,7 @@
 #include "design/columns/column_survey.hpp"
 #include "design/file_survey.hpp"
 #include "design/member_uses.hpp"
+#include "registers/types/changes.hpp"
 
 namespace design {
 
@@ -17,7 +18,7 @@ namespace {
 lang::TypeExpr find_text_type(const EditedCollection& edited, const std::string& name) {
     const auto kind = edited.describe(name).kind;
     if (edited.find_rules(name).number_pattern || edited.find_rules(name).office_pattern ||
-        (kind != Kind::string && kind != Kind::text))
+        !registers::has_adjustable_length(kind))
         refuse("bad_type", "The member " + name + " is not a text.");
     const auto record = std::ranges::find(edited.file().types, edited.collection().name,
                                           &lang::TypeDeclaration::name);

@@ -2,7 +2,7 @@
 // The fields in which the user gives columns their formulas.
 import type {VNode} from "preact";
 import {useLayoutEffect, useRef} from "preact/hooks";
-import type {TypedColumn} from "../designer/columns";
+import type {Member} from "../registers/members";
 import {t} from "../texts";
 import {Button} from "../ui/basics";
 import {Field} from "../ui/field";
@@ -13,7 +13,7 @@ import type {Assignment} from "./steps";
 type Props = {
   table: string;
   /** Those that can get a formula. */
-  columns: TypedColumn[];
+  columns: Member[];
   set: Assignment[];
   /** An assignment that the user changes loses its fault. */
   faults: Map<Assignment, string>;

@@ -1,27 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 // The columns that a button can fill, and the tables to which it can add a record.
-import {type TypedColumn, listColumns} from "../designer/columns";
+import {listColumns} from "../designer/columns";
 import {listLinks} from "../documents/fields";
 import {nameGenerated} from "../records/actions";
 import {findColumn, isReplaced, isRequiredColumn} from "../registers/columns";
 import type {Member} from "../registers/members";
 import {hasSteps} from "../registers/rights";
+import {isSimple} from "../registers/served_types";
 import {describeCollection} from "../state/descriptions";
 import type {Addition} from "./steps";
 
 export const isEntered = (table: string, column: string): boolean =>
   findColumn(table, column)?.origin === "entered";
 
-const listEntered = (table: string): TypedColumn[] =>
+const listEntered = (table: string): Member[] =>
   listColumns(table).filter(
-    ({kind, name}) => kind && isEntered(table, name) && !isReplaced(table, name),
+    (one) => isSimple(one) && isEntered(table, one.name) && !isReplaced(table, one.name),
   );
 
-export const listChangeable = (table: string): TypedColumn[] =>
+export const listChangeable = (table: string): Member[] =>
   listEntered(table).filter(({name}) => !describeCollection(table).key.includes(name));
 
 /** The page sets the reference, and the first state of a column with steps. */
-export const listFillable = ({table, reference}: Addition): TypedColumn[] =>
+export const listFillable = ({table, reference}: Addition): Member[] =>
   listEntered(table).filter(({name}) => name !== reference && !hasSteps(table, name));
 
 /** Returns the references through which a button can link a new record to one of this table. */
@@ -31,7 +32,7 @@ export const listAddable = (table: string): Member[] =>
   );
 
 /** Returns the key column, if neither the contract nor the button gives the new record its key. */
-export function findTypedKey(addition: Addition): TypedColumn | undefined {
+export function findTypedKey(addition: Addition): Member | undefined {
   const {key} = describeCollection(addition.table);
   if (key.length > 1 || addition.set.some(({column}) => column === key[0])) return undefined;
   return listFillable(addition).find(
@@ -40,7 +41,7 @@ export function findTypedKey(addition: Addition): TypedColumn | undefined {
 }
 
 /** Returns the columns without which the contract refuses the new record, and that it lacks. */
-export const listLacking = (addition: Addition): TypedColumn[] =>
+export const listLacking = (addition: Addition): Member[] =>
   listFillable(addition).filter(({name}) => {
     const column = findColumn(addition.table, name)!;
     return (

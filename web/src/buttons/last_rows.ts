@@ -31,7 +31,7 @@ export async function readLastRows(
     // oxlint-disable-next-line no-await-in-loop -- many requests at once would be refused
     rows.push(...(await readMatches(table, options)));
   }
-  const dates = listMembers(table).filter(({schema}) => schema.format === "date");
+  const dates = listMembers(table).filter(({kind}) => kind === "date");
   const groups = Map.groupBy(rows, ({value}) => textOf(memberOf(value, reference)));
   const newest = [...groups].map(([key, own]) => {
     const column = dates.find(({name}) => own.every(({value}) => textOf(memberOf(value, name))));

@@ -114,7 +114,7 @@ function ChoiceCounts({kind, planned}: KindProps & {planned: Planned[]}): VNode 
   const words = t.certified.ticked;
   const lines = kind.members
     .map((name) => findPathEnd(kind.collection, name))
-    .filter(({schema, isList}) => schema.enum && !isList)
+    .filter(({kind}) => kind === "choice")
     .map(({name, label, scope, path}) => {
       const counts = [
         ...Map.groupBy(planned, ({content}) => textOf(memberOf(content.values, name))),

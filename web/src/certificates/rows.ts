@@ -6,8 +6,15 @@ import {isObject} from "jotchain/encoding.js";
 import {findCountedRows} from "jotchain/shown_formulas.js";
 import {kindOfRows, resolveShown} from "jotchain/shown_values.js";
 import type {CertificateKind, CertifiedContent, LinkedRows, ShownMember} from "jotchain/types";
-import {type Place, findLabel, inWords, itemOf, memberOf, plainSchemaOf} from "../registers/places";
-import {propertiesOf} from "../registers/properties";
+import {
+  type Place,
+  findLabel,
+  inWords,
+  itemOf,
+  memberOf,
+  plainSchemaOf,
+  propertiesOf,
+} from "../registers/places";
 import {formatDateIn, formatDecimalIn, formatInstantIn} from "../texts/locale_spelling";
 
 export type Language = {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds the texts that a new type does not take.  The node reads them as an import would.
-import type {Schema} from "jotchain/types";
+import type {RegisterColumn} from "jotchain/api";
 import type {Question} from "../import/preview";
 import {describeRemark} from "../import/remarks";
-import {targetOf} from "../registers/properties";
+import {plainSchemaOf} from "../registers/places";
 import {findTitles} from "../registers/titles";
 import {describeCollection, entriesOf, textsOf} from "../state/descriptions";
 import {listAllRecords} from "../state/records";
@@ -59,16 +59,18 @@ async function matchRecords(
 type Request = {
   member: string;
   label: string;
-  schema: Schema;
+  /** The column that the texts must fit. */
+  next: RegisterColumn;
   texts: string[];
   spellings: Spellings;
   signal: AbortSignal;
 };
 
 export async function findMisfits(request: Request): Promise<Findings> {
-  const {member, label, schema, texts, spellings, signal} = request;
-  const target = targetOf(schema);
+  const {member, label, next, texts, spellings, signal} = request;
+  const {target, choices} = next.type!;
   if (target) return matchRecords(target, texts, signal);
+  const schema = Object(plainSchemaOf(next.schema));
   // Under such a label, the import keeps 12.5% as 12.5.
   const titled = label.includes("(%)") ? {...schema, title: "(%)"} : schema;
   const {questions, remarks} = await checkCells(
@@ -79,12 +81,12 @@ export async function findMisfits(request: Request): Promise<Findings> {
   for (const {remark} of [...questions, ...remarks]) remark.params.label = label;
   return {
     questions,
-    offers: textsOf(schema.enum),
+    offers: textsOf(choices),
     remarks: new Map(
       remarks.map((one) => {
         const text = !MISFIT_CODES.includes(one.remark.code)
           ? describeRemark(one.remark)
-          : schema.enum
+          : choices
             ? words.noChoice
             : words.misfit;
         return [texts[one.index], {text, isFault: one.fault}];

@@ -4,13 +4,13 @@ import type {ComponentChildren as Children, JSX} from "preact";
 import {useEffect, useState} from "preact/hooks";
 import {neededApprovals} from "../members/common";
 import {listFormulas} from "../registers/columns";
+import type {Member} from "../registers/members";
 import {describeCollection, findContract} from "../state/descriptions";
 import {useQuery} from "../state/query";
 import {t} from "../texts";
 import {Sheet, closeDialog} from "../widgets/sheet";
 import type {Ticks} from "./access";
 import {Approval, useOpenChange} from "./approval";
-import type {TypedColumn} from "./columns";
 import {Applied, type Sent, useNextVersion} from "./next_version";
 import {KeepOn, findKeepable} from "./offers/keep_on";
 import type {PublishedView} from "./offers/published";
@@ -20,7 +20,7 @@ import {Objections, describeRefusal, isAboutLimit, listObstacles} from "./submit
 
 /** `source` is the version with which the dialog has opened. */
 export type ChangeBasis = {title: string; collection: string; source: string};
-export type ColumnProps = {basis: ChangeBasis; column: TypedColumn};
+export type ColumnProps = {basis: ChangeBasis; column: Member};
 
 type Props = {
   basis: ChangeBasis;

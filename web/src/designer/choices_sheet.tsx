@@ -4,20 +4,20 @@ import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {COLOURS} from "../registers/choice_colours";
 import {isRetiredChoice} from "../registers/columns";
+import type {Member} from "../registers/members";
 import {hasSteps} from "../registers/rights";
 import {colourChoice, labelChoice} from "../registers/scope";
-import {textsOf} from "../state/descriptions";
 import {language, t} from "../texts";
 import {Note} from "../ui/basics";
 import {ChangeSheet, type ColumnProps} from "./change_sheet";
-import {type TypedColumn, nameColumn} from "./columns";
+import {nameColumn} from "./columns";
 import {ChoicesField} from "./controls";
 import type {Edit} from "./requests";
 
 type Choice = {value: string; label: string; colour: string; isOffered: boolean};
 
-function listChoices({name, path, scope, schema}: TypedColumn): Choice[] {
-  return textsOf(schema.enum).map((value) => ({
+function listChoices({name, path, scope, choices = []}: Member): Choice[] {
+  return choices.map((value) => ({
     value,
     label: labelChoice(scope, path, value),
     colour: colourChoice(scope, path, value) ?? "",
@@ -26,12 +26,7 @@ function listChoices({name, path, scope, schema}: TypedColumn): Choice[] {
 }
 
 /** Choices are added before others are retired, because a column must always offer one. */
-function listEdits(
-  column: TypedColumn,
-  before: Choice[],
-  after: Choice[],
-  lines: string[],
-): Edit[] {
+function listEdits(column: Member, before: Choice[], after: Choice[], lines: string[]): Edit[] {
   const about = nameColumn(column);
   const switched = after.filter(({isOffered}, at) => isOffered !== before[at].isOffered);
   const choices = [

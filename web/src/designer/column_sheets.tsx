@@ -38,8 +38,8 @@ function RenameSheet({basis, column}: ColumnProps): JSX.Element {
 
 /** A shorter text is another type, because its values must be checked and converted. */
 function LengthSheet({basis, column}: ColumnProps): JSX.Element {
-  const present = column.schema.maxLength ?? Infinity;
-  const [text, setText] = useState(String(column.schema.maxLength ?? ""));
+  const present = column.declared.max ?? Infinity;
+  const [text, setText] = useState(String(column.declared.max ?? ""));
   const characters = /^\d{1,9}$/.test(text) ? Number(text) : 0;
   const edit: Edit = {...nameColumn(column), verb: "set_length", characters};
   const shorten = (): void =>

@@ -6,7 +6,7 @@ import {hasSteps} from "../registers/rights";
 import {contracts, describeCollection} from "../state/descriptions";
 import {hasRole} from "../state/network";
 import type {t} from "../texts";
-import {hasProtocol3, listColumns, listNextTypes} from "./columns";
+import {findChanges, hasProtocol3, listColumns, listOfferedTypes} from "./columns";
 
 export type ColumnTask = keyof typeof t.column.tasks;
 
@@ -39,8 +39,8 @@ export function listColumnTasks(collection: string, name: string): ColumnTask[] 
       !hasSteps(collection, name),
     choices: column.kind === "choice" && !hasFormula,
     formula: hasFormula,
-    length: ["string", "text"].includes(column.kind) && !hasFormula && !isKey && !isNumber,
-    type: hasProtocol3() && listNextTypes(describeCollection(collection), column).length > 0,
+    length: findChanges(column).length,
+    type: hasProtocol3() && listOfferedTypes(column).length > 0,
     remove: !isKey && !isConverting,
   };
   return (Object.keys(offered) as ColumnTask[]).filter((task) => offered[task]);

@@ -1,32 +1,39 @@
 // SPDX-License-Identifier: Apache-2.0
-// The members of a registered collection, with their types as the node's edits name them.
-import {fileLimits} from "jotchain/file_values";
-import {findColumn, isComputed, isGivenNumber} from "../registers/columns";
+// The columns of a registered table, and the types that the node lets them get.
+import type {RegisterChanges} from "jotchain/api";
+import {findColumn} from "../registers/columns";
 import {withDerived} from "../registers/derived";
-import {findKind} from "../registers/kinds";
 import {type Member, isRevision, listMembers} from "../registers/members";
-import {propertyOf} from "../registers/properties";
-import {type Description, describeCollection, listDescriptions} from "../state/descriptions";
+import {describeCollection, listDescriptions} from "../state/descriptions";
 import {network} from "../state/network";
 
-export {nameType} from "../registers/kinds";
-
-/** `kind` is empty for a list or an object. */
-export type TypedColumn = Member & {kind: string; decimals: number};
+export const FORMULA = "formula";
+/** The kinds that a new column can have, with the protocol version that each one needs. */
+const NEW_KINDS = new Map(
+  Object.entries({
+    string: 1,
+    text: 1,
+    int: 1,
+    decimal: 1,
+    date: 1,
+    bool: 1,
+    choice: 1,
+    file: 1,
+    [FORMULA]: 3,
+    time: 3,
+    organisation: 3,
+    wallet: 3,
+    email: 4,
+  }),
+);
 
 export const hasProtocol3 = (): boolean => network.value.protocol_version >= 3;
-/** Returns the types of columns that only protocol version 4 has. */
-export const listNewestKinds = (): string[] =>
-  network.value.protocol_version >= 4 ? ["email"] : [];
+const isKnownToNetwork = (kind: string): boolean =>
+  network.value.protocol_version >= (NEW_KINDS.get(kind) ?? 1);
+export const listNewKinds = (): string[] => [...NEW_KINDS.keys()].filter(isKnownToNetwork);
 
-export const listColumns = (collection: string): TypedColumn[] =>
-  withDerived(collection, listMembers(collection))
-    .filter((member) => !isRevision(member))
-    .map((member) => {
-      const kind = member.isList ? "" : member.isOwner ? "organisation" : findKind(member.schema);
-      const decimals = kind === "decimal" ? Number(member.schema.format!.split(":")[1]) : 0;
-      return {...member, kind, decimals};
-    });
+export const listColumns = (collection: string): Member[] =>
+  withDerived(collection, listMembers(collection)).filter((member) => !isRevision(member));
 
 /** Returns the part of an edit that says which column it means. */
 export const nameColumn = ({scope, name}: Member): {collection: string; member: string} => ({
@@ -34,13 +41,7 @@ export const nameColumn = ({scope, name}: Member): {collection: string; member: 
   member: name,
 });
 
-export const isNumeric = ({kind}: TypedColumn): boolean => kind === "int" || kind === "decimal";
-
-export const isFileColumn = ({scope, name}: TypedColumn): boolean =>
-  !!fileLimits(propertyOf(describeCollection(scope.name).schema, name));
-
-export const typeOfColumn = ({kind, target}: TypedColumn): string =>
-  kind === "ref" ? `ref:${target}` : kind;
+export const isNumeric = ({kind}: Member): boolean => kind === "int" || kind === "decimal";
 
 /** Whether the contract gives the column its first value, which no generated action changes. */
 export const isInitial = (table: string, column: string): boolean =>
@@ -54,43 +55,20 @@ export const listReferenceTypes = (collection: string): string[] =>
 /** This means the present type of a column, with the opposite privacy. */
 export const OWN_TYPE = "own";
 
-/** Returns the types that the node lets a column get. */
-export function listNextTypes(collection: Description, column: TypedColumn): string[] {
-  const {name, kind, isPrivate} = column;
-  if (
-    collection.key.includes(name) ||
-    isComputed(collection.name, name) ||
-    column.isDerived ||
-    column.isOwner ||
-    isInitial(collection.name, name) ||
-    isGivenNumber(collection.name, name) ||
-    kind === "ref"
-  )
-    return [];
-  if (kind === "") return isFileColumn(column) && isPrivate ? [OWN_TYPE] : [];
-  const others = isNumeric(column)
-    ? column.decimals < 9
-      ? ["decimal"]
-      : []
-    : ["string", "text", "choice"].includes(kind)
-      ? [
-          "choice",
-          "int",
-          "decimal",
-          "date",
-          "bool",
-          ...listNewestKinds(),
-          ...listReferenceTypes(collection.name),
-        ]
-      : [];
+export const findChanges = ({scope, name}: Member): RegisterChanges =>
+  findColumn(scope.name, name)?.changes ?? {kinds: [], length: false, privacy: false};
+
+/** Returns the node's offers, with a reference to each table. */
+export function listOfferedTypes(column: Member): string[] {
+  const {kinds, privacy} = findChanges(column);
   return [
-    ...others.filter((one) => one !== kind || kind === "decimal"),
-    ...(["string", "text", "int"].includes(kind) ? ["number"] : []),
-    OWN_TYPE,
+    ...kinds
+      .filter(isKnownToNetwork)
+      .flatMap((kind) => (kind === "ref" ? listReferenceTypes(column.scope.name) : kind)),
+    ...(privacy ? [OWN_TYPE] : []),
   ];
 }
 
 /** Whether the column is a public choice, or can become one. */
-export function canBePublicChoice(collection: Description, column: TypedColumn): boolean {
-  return listNextTypes(collection, column).includes(column.kind === "choice" ? OWN_TYPE : "choice");
-}
+export const canBePublicChoice = (column: Member): boolean =>
+  listOfferedTypes(column).includes(column.kind === "choice" ? OWN_TYPE : "choice");

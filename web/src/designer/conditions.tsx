@@ -2,20 +2,21 @@
 // The conditions of a check, a view or a reading right.  They are in the source, which is public.
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
+import type {Member} from "../registers/members";
 import {labelChoice} from "../registers/scope";
-import {textsOf} from "../state/descriptions";
+import {isSimple, isStoredAsText} from "../registers/served_types";
 import {t} from "../texts";
 import {Button, Note} from "../ui/basics";
-import {type TypedColumn, isNumeric} from "./columns";
+import {isNumeric} from "./columns";
 import {type Option, SelectField, TextField, ValueField} from "./controls";
 import type {Condition} from "./requests";
 
 type Props = {
-  columns: TypedColumn[];
+  columns: Member[];
   isCheck: boolean;
   advice?: string;
   /** The column of a new condition. */
-  proposed?: TypedColumn;
+  proposed?: Member;
   /** How a new condition compares a date with today. */
   dateRelation?: Condition["op"];
   value: Condition[];
@@ -37,34 +38,31 @@ export const isCompleteCondition = (one: Condition): boolean =>
   isAboutPresence(one) || !!(one.variable || one.other || one.values?.[0]);
 
 /** The node refuses to compare it with a text, which would be in the source. */
-const isSecretText = ({isPrivate, kind}: TypedColumn): boolean =>
-  isPrivate && ["string", "text", "email"].includes(kind);
+const isSecretText = (column: Member): boolean =>
+  column.isPrivate && isStoredAsText(column) && !!column.type.isText && !column.choices;
 
-function listRelations(column: TypedColumn): Condition["op"][] {
-  if (isSecretText(column) || ["", "ref", "time"].includes(column.kind))
+function listRelations(column: Member): Condition["op"][] {
+  if (isSecretText(column) || !isSimple(column) || ["ref", "time"].includes(column.kind))
     return ["not_empty", "empty"];
   return isNumeric(column) || column.kind === "date"
     ? ["le", "lt", "ge", "gt", "eq", "ne", "not_empty", "empty"]
     : ["eq", "ne", "not_empty", "empty"];
 }
 
-function startCondition(column: TypedColumn, dateRelation?: Condition["op"]): Condition {
+function startCondition(column: Member, dateRelation?: Condition["op"]): Condition {
   if (column.isPrivate && isNumeric(column)) return {member: column.name, op: "gt", values: ["0"]};
   const op = column.kind === "date" && dateRelation ? dateRelation : listRelations(column)[0];
   return {member: column.name, op, variable: VARIABLES[column.kind]};
 }
 
 /** Returns nothing if the user can enter any value. */
-function listValues(column: TypedColumn): Option[] | undefined {
-  const {schema, scope, path, isPrivate} = column;
+function listValues(column: Member): Option[] | undefined {
+  const {choices, scope, path, isPrivate} = column;
   if (isPrivate && isNumeric(column) && !column.isDerived) return [["0", "0"]];
-  return schema.enum && textsOf(schema.enum).map((one) => [one, labelChoice(scope, path, one)]);
+  return choices?.map((one) => [one, labelChoice(scope, path, one)]);
 }
 
-export const startConditions = (
-  columns: TypedColumn[],
-  dateRelation?: Condition["op"],
-): Condition[] =>
+export const startConditions = (columns: Member[], dateRelation?: Condition["op"]): Condition[] =>
   columns
     .filter(({isPrivate}) => !isPrivate)
     .slice(-1)

@@ -3,10 +3,12 @@
 import type {JSX} from "preact";
 import {useEffect, useRef} from "preact/hooks";
 import {describePermanence} from "../registers/audience";
+import type {Member} from "../registers/members";
 import {listWithPaths} from "../registers/paths";
+import {isSimple} from "../registers/served_types";
 import {t} from "../texts";
 import {Button} from "../ui/basics";
-import {type TypedColumn, hasProtocol3, listColumns} from "./columns";
+import {hasProtocol3, listColumns} from "./columns";
 import {Conditions, isCompleteCondition} from "./conditions";
 import {type Option, SelectField, TextField, Tick} from "./controls";
 import type {Edit} from "./requests";
@@ -16,7 +18,7 @@ const CONTROLS = "input, select, textarea";
 const GROUPED_KINDS = new Set(["ref", "choice", "organisation", "wallet", "bool"]);
 
 export type EditProps = {edit: Edit; change: (part: Partial<Edit>) => void};
-type FieldsProps = EditProps & {columns: TypedColumn[]};
+type FieldsProps = EditProps & {columns: Member[]};
 
 const CheckFields = ({edit, change, columns}: FieldsProps): JSX.Element => (
   <>
@@ -59,12 +61,10 @@ function ViewFields(props: FieldsProps): JSX.Element {
   const reached = listWithPaths(edit.collection, listColumns).filter(
     ({name, isDerived}) => hasProtocol3() && name.includes(".") && !isDerived,
   );
-  const orders = columns
-    .filter(({kind}) => kind)
-    .flatMap(({name, label}): Option[] => [
-      [name, label],
-      [`-${name}`, words.descending(label)],
-    ]);
+  const orders = columns.filter(isSimple).flatMap(({name, label}): Option[] => [
+    [name, label],
+    [`-${name}`, words.descending(label)],
+  ]);
   const groups = columns.flatMap(({name, label, kind}): Option[] =>
     ["date", "time"].includes(kind)
       ? [

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The columns that a formula can use, in the notation of src/tasks/design/formula.hpp.
 import {isReplaced} from "../registers/columns";
+import type {Member} from "../registers/members";
 import {findGivenLabel} from "../registers/scope";
+import {isSimple} from "../registers/served_types";
 import {describeCollection, listDescriptions} from "../state/descriptions";
 import {t} from "../texts";
 import {givenLabels, labelOf} from "../texts/format";
-import {type TypedColumn, isNumeric, listColumns} from "./columns";
+import {isNumeric, listColumns} from "./columns";
 
 export type TermGroup = {title: string; terms: {label: string; text: string}[]};
 
@@ -15,13 +17,13 @@ function writeName(hasLabel: boolean, name: string, shown: string): string {
   return `[${isKnown ? shown.replaceAll("]", "]]") : name}]`;
 }
 
-const writeColumn = ({scope, name, label}: TypedColumn): string =>
+const writeColumn = ({scope, name, label}: Member): string =>
   writeName(!!findGivenLabel(scope, [name]), name, label);
 
-const listInputs = (collection: string): TypedColumn[] =>
-  listColumns(collection).filter(({kind, name}) => kind && !isReplaced(collection, name));
+const listInputs = (collection: string): Member[] =>
+  listColumns(collection).filter((one) => isSimple(one) && !isReplaced(collection, one.name));
 
-const groupColumns = (title: string, columns: TypedColumn[], prefix = ""): TermGroup => ({
+const groupColumns = (title: string, columns: Member[], prefix = ""): TermGroup => ({
   title,
   terms: columns.map((one) => ({label: one.label, text: prefix + writeColumn(one)})),
 });

@@ -10,7 +10,6 @@ import {formatNumber} from "../texts/format";
 import {compareTexts} from "../texts/unicode";
 import {Note} from "../ui/basics";
 import type {Finding} from "./cell_findings";
-import {isFileColumn} from "./columns";
 import type {CheckedTexts, Conversion, Demands} from "./conversion/conversion";
 import type {Cell, Survey} from "./conversion/conversion_survey";
 import {RecordLinks} from "./record_link";
@@ -99,7 +98,7 @@ function Line({conversion, cells, findings, list}: Props & {list: string}): JSX.
           dir="auto"
           value={text}
           list={list}
-          readOnly={isFileColumn(conversion.column)}
+          readOnly={conversion.column.kind === "file"}
           autocomplete="off"
           spellcheck={false}
           aria-label={`${words.correction}: ${first.text}${findings.duplicates ? ` (${first.key})` : ""}`}

@@ -3,10 +3,11 @@ import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {readTableRights} from "../members/table_rights";
 import {describePermanence} from "../registers/audience";
+import {nameType} from "../registers/type_names";
 import {isLoneOffice} from "../state/network";
 import {language, t} from "../texts";
 import {type ChangeBasis, ChangeSheet} from "./change_sheet";
-import {hasProtocol3, listNewestKinds, listReferenceTypes, nameType} from "./columns";
+import {FORMULA, listNewKinds, listReferenceTypes} from "./columns";
 import {
   ChoicesField,
   DecimalsField,
@@ -20,9 +21,7 @@ import type {EditProps} from "./edit_forms";
 import {FormulaFields} from "./formula_sheet";
 import type {Edit} from "./requests";
 
-const FORMULA = "formula";
-const KINDS = ["string", "text", "int", "decimal", "date", "bool", "choice", "file"];
-const KINDS_OF_PROTOCOL_3 = [FORMULA, "time", "organisation", "wallet"];
+const KINDS_WITH_DEFAULT = new Set(["string", "text", "int", "decimal", "date", "bool", "choice"]);
 /** The contract reads such a value. */
 const PUBLIC_KINDS = new Set(["ref", "organisation", "wallet"]);
 
@@ -57,7 +56,7 @@ function StoredFields({edit, change}: EditProps): JSX.Element {
         isFixed={PUBLIC_KINDS.has(kind)}
         onChange={(to) => change({public: to, value: ""})}
       />
-      {edit.public && KINDS.includes(kind) && kind !== "file" && (
+      {edit.public && KINDS_WITH_DEFAULT.has(kind) && (
         <ValueField
           label={t.designer.oldRecordsGet}
           kind={kind}
@@ -73,13 +72,10 @@ function StoredFields({edit, change}: EditProps): JSX.Element {
 export function NewColumnSheet({basis}: {basis: ChangeBasis}): JSX.Element {
   const {collection} = basis;
   const [label, setLabel] = useState("");
-  const [edit, setEdit] = useState(() => startEdit(collection, KINDS[0]));
-  const types = [
-    ...KINDS,
-    ...(hasProtocol3() ? KINDS_OF_PROTOCOL_3 : []),
-    ...listNewestKinds(),
-    ...listReferenceTypes(collection),
-  ].filter((kind) => kind !== "organisation" || !isLoneOffice.value);
+  const [edit, setEdit] = useState(() => startEdit(collection, "string"));
+  const types = [...listNewKinds(), ...listReferenceTypes(collection)].filter(
+    (kind) => kind !== "organisation" || !isLoneOffice.value,
+  );
   const isComplete =
     label.trim() &&
     edit.formula?.trim() !== "" &&

@@ -52,14 +52,19 @@ export const writeHeading = ({tables}: DocumentLanguage, {scope, name}: Member):
   findColumnIn(tables.get(scope.name), name)?.label || inWords(withoutNumber(scope.name, name));
 
 function writeValue({locale, tables}: DocumentLanguage, member: Member, value: unknown): string {
-  const {scope, name, schema, target, isOwner} = member;
+  const {
+    scope,
+    name,
+    declared: {kind},
+    target,
+    isOwner,
+  } = member;
   if (typeof value === "boolean") return LOCALES.get(locale)![value ? "yes" : "no"];
   if (typeof value !== "string") return showValue(member, value);
   if (target) return showKey(target, value);
-  const [format] = String(schema.format).split(":");
-  if (format === "date") return writeDate(locale, value);
-  if (format === "instant") return writeTime(withLatinDigits(locale), value, zoneOf(scope.name));
-  if (format === "decimal") return formatDecimalIn(withLatinDigits(locale), value);
+  if (kind === "date") return writeDate(locale, value);
+  if (kind === "time") return writeTime(withLatinDigits(locale), value, zoneOf(scope.name));
+  if (kind === "decimal") return formatDecimalIn(withLatinDigits(locale), value);
   if (isOwner || member.type.show) return showValue(member, value);
   return findChoice(findColumnIn(tables.get(scope.name), name), value)?.label || value;
 }

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The columns that a document can show, and what the fields of a wording mean in today's register.
-import {allowsType, fileLimits} from "jotchain/file_values";
+import {allowsType} from "jotchain/file_values";
 import {RASTER_TYPES} from "../files/pictures";
 import {columnOf, isReplaced} from "../registers/columns";
 import {withDerived} from "../registers/derived";
 import {type Member, isRevision, listMembers} from "../registers/members";
 import {listWithPaths} from "../registers/paths";
-import {propertyOf} from "../registers/properties";
+import {fileLimitsOf, isSimple} from "../registers/served_types";
 import {describeCollection, isDeclared} from "../state/descriptions";
 import {LOGOS} from "../state/documents";
 import type {Topic} from "../state/events";
@@ -16,15 +16,13 @@ import {inWords, labelOf} from "../texts/format";
 import type {Field, RowsField} from "./wording";
 
 /** Whether the column takes one file, which can be a picture. */
-export function takesPicture({scope, name}: Member): boolean {
-  const limits = fileLimits(propertyOf(describeCollection(scope.name).schema, name));
-  return !!limits && RASTER_TYPES.some((type) => allowsType(limits, type));
-}
+export const takesPicture = ({kind, declared}: Member): boolean =>
+  kind === "file" && RASTER_TYPES.some((type) => allowsType(fileLimitsOf(declared), type));
 
 const listPrintable = (table: string): Member[] =>
   withDerived(table, listMembers(table)).filter(
     (one) =>
-      (["string", "integer", "boolean"].includes(one.schema.type ?? "") || takesPicture(one)) &&
+      (isSimple(one.declared) || takesPicture(one)) &&
       !isRevision(one) &&
       !isReplaced(table, one.name),
   );

@@ -42,7 +42,7 @@ async function readTable(field: RowsField, job: Job, reading: Reading): Promise<
   const columns = paths.map((path, at) => ({
     heading: writeHeading(reading, path.at(-1)!),
     label: `${labelOf(field.table)}: ${labelPath(field.table, field.paths[at])}`,
-    class: path.at(-1)!.schema.format === "date" ? "date" : alignOf(path.at(-1)!),
+    class: path.at(-1)!.declared.kind === "date" ? "date" : alignOf(path.at(-1)!),
   }));
   return (key) => {
     const rows = linked

@@ -2,16 +2,17 @@
 // Forms that call a function of a contract.
 import {type Signal, signal} from "@preact/signals";
 import {ArgumentError, FunctionChangedError, RefusedError} from "jotchain";
+import type {RegisterType} from "jotchain/api";
 import {listCreatedKeys} from "jotchain/outcome";
 import {READERS, isRestricted} from "jotchain/schema";
 import {sleep} from "jotchain/time";
-import type {Action, LedgerFunction, Schema} from "jotchain/types";
+import type {Action, LedgerFunction} from "jotchain/types";
 import type {ComponentChildren as Children, VNode} from "preact";
 import {useState} from "preact/hooks";
 import {toCurrentForm} from "../registers/members";
-import {propertiesOf, withProperties} from "../registers/properties";
-import {createsRecord, findSubject, findWrapper} from "../registers/schema";
+import {createsRecord, findSubject, findWrapper} from "../registers/arguments";
 import {commentOfAction, scopeOf} from "../registers/scope";
+import {partsOf, withParts} from "../registers/served_types";
 import {makeTitle, showKeyBeside} from "../registers/titles";
 import {type Change, type Description, save, unlessOffline} from "../state/changes";
 import {describeCollection, isNumbered, memberOf} from "../state/descriptions";
@@ -52,10 +53,10 @@ export function describeCreation(
   return {title, link: linkToRecord(collection, key), records: [{collection, key}]};
 }
 
-function withoutReason(params: Schema): Schema {
-  const properties = propertiesOf(params);
-  properties.delete(REASON);
-  return withProperties(params, properties, params.required?.filter((one) => one !== REASON) ?? []);
+function withoutReason(parameters: RegisterType): RegisterType {
+  const parts = partsOf(parameters);
+  parts.delete(REASON);
+  return withParts(parameters, parts);
 }
 
 /** `draft` has all arguments but the reason. */
@@ -64,9 +65,10 @@ type Form = {called: LedgerFunction; draft: Draft; reason: Reason};
 function makeForm(called: LedgerFunction, values: unknown): Form {
   const scope = scopeOf(called);
   const reason = new Reason(scope.isDescribed ? [called] : []);
-  const draft = new Draft(reason.draft ? withoutReason(called.params) : called.params, values, {scope});
+  const {parameters} = called;
+  const draft = new Draft(reason.draft ? withoutReason(parameters) : parameters, values, {scope});
   const id = draft.find(["id"]);
-  if (id?.kind === "string" && !id.scope.isDescribed && !createsRecord(called))
+  if (id?.isText && !id.scope.isDescribed && !createsRecord(called))
     id.collection = findSubject(called);
   return {called, draft, reason};
 }
@@ -155,7 +157,8 @@ export class Call {
     if (!present) return;
     const shown = withoutRevision(present);
     const called = last.reason.draft?.isOptional === false ? withRequiredReason(shown) : shown;
-    if (JSON.stringify(called.params) === JSON.stringify(last.called.params))
+    const spell = (one: LedgerFunction): string => JSON.stringify([one.params, one.parameters]);
+    if (spell(called) === spell(last.called))
       return void (this.#form.value = {...last, called});
     if (this.isHeld) throw new Error(t.errors.functionReplaced);
     const {initial, scope} = last.draft;
@@ -201,7 +204,7 @@ export class Call {
     const {scope} = this.draft;
     if (scope.verb === "create") return describeCreation(called, scope.name, action.record);
     if (scope.isDescribed) return {title: labelOf(called.name)};
-    const wrapper = findWrapper(called.params);
+    const wrapper = findWrapper(called.parameters);
     const key = memberOf(wrapper ? action[wrapper] : action, "id");
     const collection = findSubject(called);
     if (!collection || typeof key !== "string") return {title: labelOf(called.name)};

@@ -5,7 +5,6 @@ import {isRestricted} from "jotchain/schema";
 import type {LedgerFunction} from "jotchain/types";
 import {describePermanence} from "../registers/audience";
 import {columnOf} from "../registers/columns";
-import {isPrivate} from "../registers/properties";
 import {unlessOffline} from "../state/changes";
 import {waitUntil} from "../state/wait_until";
 import {notify} from "../state/events";
@@ -30,7 +29,7 @@ export async function awaitNextVersion({name, version}: LedgerFunction): Promise
 /** Compares what is not about one field. */
 export function compareReaders(before: LedgerFunction, after: LedgerFunction): string[] {
   const [reason, nextReason] = [before, after].map(findReason);
-  const opensReason = !!reason && !!nextReason && isPrivate(reason) && !isPrivate(nextReason);
+  const opensReason = !!reason && !!nextReason && !!reason.private && !nextReason.private;
   const opensValues = isRestricted(before.params) && !isRestricted(after.params);
   return opensReason || opensValues ? [t.register.carried.moreReaders] : [];
 }
@@ -45,7 +44,7 @@ function showEntry(draft: Draft): string {
 
 /** Returns false if the field cannot take the entry. */
 function moveEntry(from: Draft, to: Draft): boolean {
-  if (from.kind === "array" || to.kind === "array") return from.kind === to.kind;
+  if (from.kind === "list" || to.kind === "list") return from.kind === to.kind;
   if (from.attachment || to.attachment) {
     if (!from.attachment || !to.attachment) return false;
     to.attachment.value.value = from.attachment.value.value;
@@ -74,7 +73,7 @@ export function carryOver(from: Draft, to: Draft | undefined): string[] {
   if (!from.isEntered) return [];
   const words = t.register.carried;
   if (!to?.isAsked || !moveEntry(from, to)) return [words.gone(from.label, showEntry(from))];
-  if (from.kind === "array") {
+  if (from.kind === "list") {
     to.parts.value = [];
     const ofItems = from.parts.value.flatMap((item) => carryOver(item, to.addItem(item.initial)));
     if (ofItems.length > 0) return ofItems;

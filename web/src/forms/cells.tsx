@@ -2,8 +2,8 @@
 // One member of a record, as a cell of a table edits it.
 import type {LedgerFunction} from "jotchain/types";
 import type {VNode} from "preact";
-import {propertiesOf, propertyOf} from "../registers/properties";
 import {scopeOf} from "../registers/scope";
+import {partsOf, typeOfRecord} from "../registers/served_types";
 import {describeCollection} from "../state/descriptions";
 import type {Control} from "../ui/field";
 import {ChoicePicker} from "./choice_picker";
@@ -18,11 +18,11 @@ export function makeCellDraft(
   value?: unknown,
 ): Draft | undefined {
   const scope = scopeOf(called);
-  const record = propertyOf(withoutRevision(called).params, "record");
-  const schema = propertiesOf(record).get(name);
-  if (!schema || (scope.verb === "update" && describeCollection(scope.name).key.includes(name)))
+  const record = typeOfRecord(withoutRevision(called));
+  const type = partsOf(record).get(name);
+  if (!type || (scope.verb === "update" && describeCollection(scope.name).key.includes(name)))
     return undefined;
-  const draft = new Draft(schema, value, {
+  const draft = new Draft(type, value, {
     name,
     scope,
     path: ["record", name],
@@ -31,10 +31,7 @@ export function makeCellDraft(
   return draft.isAsked ? draft : undefined;
 }
 
-/** Lists, objects and files need a form. */
-export const isSimple = ({kind}: Draft): boolean => !["array", "object", "file"].includes(kind);
-
-/** Requires: the draft is simple. */
+/** Requires: the draft is simple.  Lists, objects and files need a form. */
 export function CellInput({draft, control}: {draft: Draft; control?: Partial<Control>}): VNode {
   const attributes = {
     id: draft.id,

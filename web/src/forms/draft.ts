@@ -1,24 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the user has entered in a form, as a tree in the shape of the schema.
+// What the user has entered in a form, as a tree in the shape of its type.
 import {signal} from "@preact/signals";
 import {isSealed} from "jotchain";
-import {fileLimits} from "jotchain/file_values";
-import type {Json, Schema} from "jotchain/types";
+import type {RegisterType} from "jotchain/api";
 import {Attachment} from "../files/attachment";
 import {describeLimits} from "../files/words";
 import {
   findColumn, isAlwaysStored, isGivenNumber, isReplaced, isRequiredByCheck, isRetiredChoice, mayStayEmpty,
 } from "../registers/columns";
-import {plainSchema} from "../registers/plain_schema";
-import {isPrivate, targetOf} from "../registers/properties";
 import {hasSteps, listFirstStates, mayChange} from "../registers/rights";
-import {findTarget, isEmptyList, isShownAsPrivate, orderMembers} from "../registers/schema";
+import {findTarget, isEmptyList, orderParts} from "../registers/arguments";
 import {NO_SCOPE, type Scope, labelIn, pathIn} from "../registers/scope";
+import {
+  UNKNOWN_TYPE, fileLimitsOf, isSealedType, isShownAsPrivate, isSimple,
+} from "../registers/served_types";
 import {typeOf} from "../registers/types";
 import {findEntryFault} from "../registers/types/entry_limits";
 import {
-  type ValueType, describeLength, findLengthFault, rangeOf,
-} from "../registers/types/value_type";
+  type ValueType, describeLength, findLengthFault, } from "../registers/types/value_type";
 import {describeCollection, memberOf} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en/register";
@@ -37,8 +36,6 @@ export class Draft {
   readonly scope: Scope;
   /** The names of the members from the top, without the indexes of lists. */
   readonly path: string[];
-  /** For a private argument, this is the schema of its plain value. */
-  readonly schema: Schema;
   readonly type: ValueType;
   readonly isOptional: boolean;
   readonly isPrivate: boolean;
@@ -46,7 +43,7 @@ export class Draft {
   readonly isHidden: boolean;
   /** The user's rights do not cover this member of a record, or it changes only by steps. */
   readonly isFixed: boolean;
-  readonly choices?: Json[];
+  readonly choices?: unknown[];
   readonly attachment?: Attachment;
   /** The collection whose keys the field suggests. */
   collection?: string;
@@ -66,25 +63,22 @@ export class Draft {
   #label?: string;
   #firstEntry?: string;
 
-  constructor(declared: Schema, readonly initial?: unknown, place: Place = {}) {
-    this.schema = plainSchema(declared);
+  constructor(readonly declared: RegisterType, readonly initial?: unknown, place: Place = {}) {
     this.name = place.name ?? "";
     this.#label = place.label;
     this.scope = place.scope ?? NO_SCOPE;
     this.path = place.path ?? (this.name ? [this.name] : []);
-    this.type = typeOf(this.schema, this.name, this.scope);
+    this.type = typeOf(declared, this.name, this.scope);
     this.isOptional = !!place.isOptional && !this.#isRequiredByCheck();
     this.isPrivate = place.isPrivate || isShownAsPrivate(declared);
-    this.isHidden = isPrivate(declared) &&
+    this.isHidden = isSealedType(declared) &&
       (isSealed(initial) || isEmptyList(initial) || initial === null);
     this.isFixed = this.#lacksRight();
-    this.choices = this.schema.const !== undefined ? [this.schema.const]
-      : this.schema.enum?.filter((choice) => this.#isOffered(choice)) ??
-        (this.schema.type === "boolean" ? [true, false] : undefined);
-    if (this.schema.type === "string" && !this.isPrivate)
-      this.collection = findTarget(this.name, this.schema, this.scope);
-    const limits = fileLimits(declared);
-    if (limits) this.attachment = new Attachment(limits, initial);
+    this.choices = declared.choices?.filter((choice) => this.#isOffered(choice)) ??
+      (declared.kind === "bool" ? [true, false] : undefined);
+    if (isSimple(declared) && !this.isPrivate)
+      this.collection = findTarget(this.name, declared, this.scope);
+    if (declared.kind === "file") this.attachment = new Attachment(fileLimitsOf(declared), initial);
     this.#fill(this.isHidden ? undefined : initial ?? this.#default);
     this.#firstEntry = this.#entry;
   }
@@ -101,7 +95,7 @@ export class Draft {
   }
 
   get hasParts(): boolean {
-    return this.kind === "object" || this.kind === "array";
+    return this.kind === "object" || this.kind === "list";
   }
 
   /** Whether saving adds a value to the ledger that nobody can erase. */
@@ -112,14 +106,14 @@ export class Draft {
   }
 
   get kind() {
-    return this.attachment ? "file" : this.choices ? "choice" : this.schema.type ?? "object";
+    return this.choices ? "choice" : this.declared.kind === "any" ? "object" : this.declared.kind;
   }
 
   get label() {
-    const {schema, scope, path} = this;
-    const target = targetOf(schema.items ?? schema);
+    const {declared, scope, path} = this;
+    const {target} = declared.items ?? declared;
     return this.#label ??
-      String(schema.title || labelIn(scope, path, target).trim() || t.forms.value);
+      (declared.title || labelIn(scope, path, target).trim() || t.forms.value);
   }
 
   /** The path as the description of the contract writes it. */
@@ -181,7 +175,7 @@ export class Draft {
   }
 
   get isText() {
-    return this.kind === "string" && !!this.type.isText;
+    return !this.choices && isSimple(this.declared) && !!this.type.isText;
   }
 
   get mayBeLeftOut() {
@@ -189,19 +183,19 @@ export class Draft {
   }
 
   get mayBeEmpty() {
-    const isSized = this.kind === "array" || this.isText;
-    return this.mayBeLeftOut || (isSized && !rangeOf(this.schema)[0] && !targetOf(this.schema));
+    const isSized = this.kind === "list" || this.isText;
+    return this.mayBeLeftOut || (isSized && !this.declared.min && !this.declared.target);
   }
 
   get isCheckbox() {
-    return this.schema.type === "boolean" && this.choices?.length === 2 && !this.mayBeLeftOut;
+    return this.declared.kind === "bool" && this.choices?.length === 2 && !this.mayBeLeftOut;
   }
 
   /** The limits in words, for example "up to 32 characters". */
   get limits() {
     if (this.attachment) return describeLimits(this.attachment.limits);
     if (this.kind === "choice") return "";
-    return this.kind === "array" ? describeLength(this.schema, t.forms.entries)
+    return this.kind === "list" ? describeLength(this.declared, t.forms.entries)
       : this.type.describeLimits();
   }
 
@@ -214,7 +208,7 @@ export class Draft {
     const text = this.text.value;
     switch (this.kind) {
       case "choice": return text ? JSON.parse(text) : undefined;
-      case "array": return this.parts.value.map((item) => item.value);
+      case "list": return this.parts.value.map((item) => item.value);
       case "object": return Object.fromEntries(this.parts.value
         .map(({name, value}) => [name, value]).filter(([, value]) => value !== undefined));
       default: return this.isText && (text === this.initial || text === this.storedKey) ? text
@@ -224,7 +218,7 @@ export class Draft {
 
   addItem(value?: unknown) {
     const {name, isPrivate, scope, path} = this;
-    const item = new Draft(this.schema.items ?? {}, value, {name, isPrivate, scope, path});
+    const item = new Draft(this.declared.items ?? UNKNOWN_TYPE, value, {name, isPrivate, scope, path});
     this.parts.value = [...this.parts.value, item];
     this.error.value = "";
     return item;
@@ -264,7 +258,7 @@ export class Draft {
   find([step, ...rest]: string[]): Draft | undefined {
     if (step === undefined) return this;
     return this.parts.value
-      .find(({name}, index) => step === (this.kind === "array" ? String(index) : name))?.find(rest);
+      .find(({name}, index) => step === (this.kind === "list" ? String(index) : name))?.find(rest);
   }
 
   #fill(value: unknown) {
@@ -275,11 +269,11 @@ export class Draft {
       this.text.value = JSON.stringify(value) ?? "";
     } else if (this.kind === "object") {
       this.isIncluded.value = !this.mayBeLeftOut || value !== undefined;
-      this.parts.value = orderMembers(this.schema, this.scope, this.path).map(([name, schema]) =>
-        new Draft(schema, memberOf(value, name), {name, path: [...this.path, name],
+      this.parts.value = orderParts(this.declared, this.scope, this.path).map(([name, type]) =>
+        new Draft(type, memberOf(value, name), {name, path: [...this.path, name],
           scope: this.scope, isPrivate: this.isPrivate,
-          isOptional: !this.schema.required?.includes(name)}));
-    } else if (this.kind === "array") {
+          isOptional: !this.declared.required?.includes(name)}));
+    } else if (this.kind === "list") {
       if (Array.isArray(value)) value.forEach((item) => this.addItem(item));
       else if (!this.mayBeEmpty) this.addItem();
     } else if (typeof value === "string" || typeof value === "number") {
@@ -294,7 +288,7 @@ export class Draft {
   get #isEmpty() {
     if (this.attachment) return this.attachment.isEmpty;
     if (this.kind === "object") return !this.isIncluded.value;
-    return this.kind === "array" ? !this.parts.value.length : !cleanText(this.text.value);
+    return this.kind === "list" ? !this.parts.value.length : !cleanText(this.text.value);
   }
 
   get #isLeftOut() {
@@ -316,9 +310,9 @@ export class Draft {
       return [...this.choices, this.initial].some((one) => JSON.stringify(one) === this.text.value)
         ? "" : t.register.chooseFromList(this.label);
     const {value, label, limits} = this;
-    if (this.kind === "array") return findLengthFault(this.schema, value, label, limits);
+    if (this.kind === "list") return findLengthFault(this.declared, value, label, limits);
     const fault = this.type.findFault(value, label, limits);
-    if (fault) return targetOf(this.schema) ? t.register.refersToNothing(label) : fault;
+    if (fault) return this.declared.target ? t.register.refersToNothing(label) : fault;
     // A stored value must not prevent the correction of another one.
     const isStored = value === this.initial && this.scope.verb !== "create";
     return isStored ? "" : findEntryFault(this.type, value, this);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The fields of a form for any schema.
-import {readDecimalRange} from "jotchain/formats";
+// The fields of a form for any type.
 import {isSealed} from "jotchain/disclosures";
 import type {ComponentChildren as Children} from "preact";
 import {useLayoutEffect, useState} from "preact/hooks";
@@ -9,8 +8,7 @@ import {describePermanence} from "../registers/audience";
 import {findColumn, isComputed} from "../registers/columns";
 import {showFormula} from "../registers/derived";
 import {listMembers} from "../registers/members";
-import {targetOf} from "../registers/properties";
-import {findWrapper, isWallet} from "../registers/schema";
+import {findWrapper} from "../registers/arguments";
 import {hintIn, labelChoice} from "../registers/scope";
 import {showValue} from "../registers/titles";
 import {formatDate} from "../registers/types/date";
@@ -37,15 +35,14 @@ const Marks = ({draft}: {draft: Draft}) => <small>{[
 ].filter(Boolean).join(", ")}</small>;
 
 function hintOf(draft: Draft) {
-  const {schema, kind, collection, limits, isHidden, scope, path} = draft;
-  const advice = kind === "string" && collection ? t.forms.search
-    : !(kind === "string" && draft.type.isFarFromLimits?.(draft.text.value)) && limits;
+  const {declared, isText, collection, limits, isHidden, scope, path} = draft;
+  const advice = isText && collection ? t.forms.search
+    : !(isText && draft.type.isFarFromLimits?.(draft.text.value)) && limits;
   const utcOffset = findContract(describeCollection(scope.name).contract)?.utc_offset ?? 0;
   const isToday = findColumn(scope.name, draft.place)?.clock_default === "today";
   const ifEmpty = !isToday ? t.register.hasDefault
     : t.register.defaultDay(formatDate(writeToday(utcOffset)));
-  const description = !readDecimalRange(schema) && schema.description;
-  return [hintIn(scope, path) || description, !isWallet(schema) && advice,
+  return [hintIn(scope, path) || declared.description, declared.presumed !== "wallet" && advice,
     isHidden && isSealed(draft.initial) && t.allowed.replacesHidden,
     isHidden && t.forms.keepHidden, draft.hasComputedDefault && ifEmpty]
     .filter(Boolean).map((text) => asSentence(String(text))).join(" ");
@@ -60,7 +57,7 @@ export function describeChoice({scope, path}: Draft, choice: unknown) {
 type InputProps = Omit<PartProps, "label"> & {control: Control; isInCell?: boolean};
 
 export function Input({draft, control, isFixed, isInCell}: InputProps) {
-  const {schema, choices, collection} = draft;
+  const {declared: {target, presumed}, choices, collection} = draft;
   const value = draft.text.value;
   function onChange(text: string) {
     draft.text.value = text;
@@ -73,12 +70,11 @@ export function Input({draft, control, isFixed, isInCell}: InputProps) {
     {choices.map((one) =>
       <option value={JSON.stringify(one)}>{describeChoice(draft, one)}</option>)}
   </select>;
-  const target = targetOf(schema);
   if (target)
     return <RecordPicker {...{control, value, onChange, isFixed, isInCell}} collection={target}
       isCertain/>;
   if (isFixed) return <input {...shared} value={value} readOnly/>;
-  if (draft.isText && isWallet(schema)) return <WalletPicker {...{control, value, onChange}}/>;
+  if (presumed === "wallet") return <WalletPicker {...{control, value, onChange}}/>;
   if (draft.isText && collection)
     return <RecordPicker {...{control, value, onChange, collection, isInCell}}/>;
   return <draft.type.Input control={shared} label={draft.label} {...{value, onChange}}/>;
@@ -106,7 +102,7 @@ function List({draft, label}: PartProps) {
       <Button class="quiet" icon="close" label={t.forms.remove(`${label} ${index + 1}`)}
         onClick={() => remove(item)}/>
     </div>)}
-    {items.length < (draft.schema.maxItems ?? Infinity) &&
+    {items.length < (draft.declared.max ?? Infinity) &&
       <Button icon="plus" onClick={() => setAdded(draft.addItem())}>{t.forms.add(label)}</Button>}
   </Group>;
 }
@@ -126,7 +122,7 @@ const Members = ({draft, fixed}: {draft: Draft; fixed?: string[]}) => <>
 </>;
 
 export function Part({draft, label, isFixed, advice}: PartProps) {
-  if (draft.kind === "array") return <List draft={draft} label={label}/>;
+  if (draft.kind === "list") return <List draft={draft} label={label}/>;
   if (draft.kind === "object") return <Group draft={draft} label={label}>
     {draft.mayBeLeftOut && <label class="tickbox">
       <input type="checkbox" checked={draft.isIncluded.value}
@@ -167,7 +163,7 @@ export type FieldsOptions = {
 };
 
 export function Fields({draft, fixed, record}: FieldsOptions & {draft: Draft}) {
-  const top = findWrapper(draft.schema) !== undefined && draft.parts.value[0] || draft;
+  const top = findWrapper(draft.declared) !== undefined && draft.parts.value[0] || draft;
   return <div class="fields">
     {top.choices ? <Part draft={top} label={top.label}/> : <Members draft={top} fixed={fixed}/>}
     {(draft.scope.verb === "create" || !!record) &&

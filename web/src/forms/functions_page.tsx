@@ -2,7 +2,7 @@
 // #functions lists the functions of all contracts, and #functions/NAME is the form of one.
 import type {LedgerFunction} from "jotchain/types";
 import {useLayoutEffect, useState} from "preact/hooks";
-import {mayImport} from "../registers/schema";
+import {mayImport} from "../registers/arguments";
 import {commentOfAction, scopeOf} from "../registers/scope";
 import {type Change, save} from "../state/changes";
 import {isOfEditor} from "../state/editors";

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says which right the user lacks, and who can give it.
 import type {Failure} from "jotchain/types";
-import {propertiesOf} from "../registers/properties";
+import {listStoredTypes} from "../registers/columns";
 import {hasSteps, listChangingRoles, listOwnSteps} from "../registers/rights";
 import {NO_SCOPE, type Scope, labelChoice, labelIn, scopeOfCollection} from "../registers/scope";
 import {listDescriptions} from "../state/descriptions";
@@ -37,7 +37,7 @@ export function explainFixedColumn(collection: string, column: string): string {
 /** A refusal does not name its table, so all tables with this column must agree on the label. */
 function findScope(column: string): Scope {
   const scopes = listDescriptions()
-    .filter(({rights, schema}) => rights && propertiesOf(schema).has(column))
+    .filter(({rights, name}) => rights && listStoredTypes(name).has(column))
     .map(({name}) => scopeOfCollection(name));
   return new Set(scopes.map((scope) => labelIn(scope, [column]))).size === 1 ? scopes[0] : NO_SCOPE;
 }

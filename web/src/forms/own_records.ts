@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 import {useEffect} from "preact/hooks";
 import {findPersonalTable, readOwnRecords} from "../registers/own_records";
-import {targetOf} from "../registers/properties";
 import {me} from "../state/network";
 import type {Draft} from "./draft";
 
 async function proposeOwnRecord(field: Draft): Promise<void> {
-  const table = findPersonalTable(targetOf(field.schema) ?? "");
+  const table = findPersonalTable(field.declared.target ?? "");
   const user = me.value;
   if (!user || field.isOptional || !table?.roles.some((role) => user.roles.includes(role))) return;
   const [record] = await readOwnRecords([user.name], table.collection).catch(() => []);

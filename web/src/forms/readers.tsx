@@ -4,8 +4,8 @@ import type {Signal} from "@preact/signals";
 import {findDigests} from "jotchain/disclosures";
 import {findArgument, isRestricted, listReaderSources} from "jotchain/schema";
 import type {LedgerFunction} from "jotchain/types";
-import {listArguments} from "../registers/schema";
 import {labelIn, scopeOf, scopeOfCollection} from "../registers/scope";
+import {hasPrivatePart} from "../registers/served_types";
 import {hasRole, isLoneOffice, me, nameOrganisation, organisations, status} from "../state/network";
 import {isAccepted, needsAcceptance, setAccepted} from "../state/readers";
 import {valueReaders} from "../state/records";
@@ -82,8 +82,7 @@ function ReaderNote({called, further, draft}: CallProps & {further: string[]; dr
   const obstacle = findNodeObstacle(called, further);
   const own = me.value?.organisation;
   if (obstacle) return <Note kind="warn" title={obstacle} />;
-  if (!own || isLoneOffice.value || !listArguments(called.params).some((one) => one.isPrivate))
-    return null;
+  if (!own || isLoneOffice.value || !hasPrivatePart(called.parameters)) return null;
   if (!isRestricted(called.params)) return <Note kind="lock" title={t.readers.common} />;
   const follows = listReaderSources(called.params).length > 0;
   const ids = new Set([

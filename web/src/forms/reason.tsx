@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The argument that says why something is changed.  A form asks once for all its actions.
+import type {RegisterType} from "jotchain/api";
 import {READERS, isRestricted} from "jotchain/schema";
-import type {Action, LedgerFunction, Schema} from "jotchain/types";
+import type {Action, LedgerFunction} from "jotchain/types";
 import type {VNode} from "preact";
 import {describePermanence} from "../registers/audience";
-import {plainSchema} from "../registers/plain_schema";
-import {isPrivate, propertiesOf} from "../registers/properties";
 import {changesWithReason} from "../registers/rights";
 import {scopeOf} from "../registers/scope";
+import {typeOfPart} from "../registers/served_types";
 import {describeCollection} from "../state/descriptions";
 import {listReadRules} from "../state/rights";
 import {t} from "../texts";
@@ -17,36 +17,38 @@ import {Part} from "./fields";
 
 export const REASON = "reason";
 
-/** Returns the schema of the reason, if the function takes one. */
-export function findReason(called: LedgerFunction): Schema | undefined {
-  const schema = propertiesOf(called.params).get(REASON);
-  const {type, enum: choices, format = "text"} = plainSchema(schema ?? {});
+/** Returns the type of the reason, if the function takes one. */
+export function findReason(called: LedgerFunction): RegisterType | undefined {
+  const type = typeOfPart(called.parameters, REASON);
   const {verb, name} = scopeOf(called);
   const isKey = verb && verb !== "update" && describeCollection(name).key.includes(REASON);
-  return type === "string" && !choices && format === "text" && !isKey ? schema : undefined;
+  return ["string", "text"].includes(type.kind) && !type.key && !isKey ? type : undefined;
 }
 
-/** The schema requires a reason only if all rights to the function do. */
+/** The function requires a reason only if all rights to it do. */
 export function needsReason(called: LedgerFunction): boolean {
   const {verb, name} = scopeOf(called);
   return (
     !!findReason(called) &&
-    (called.params.required?.includes(REASON) || (verb === "update" && changesWithReason(name)))
+    (called.parameters.required?.includes(REASON) || (verb === "update" && changesWithReason(name)))
   );
 }
 
 /** Returns the function as it is for a step that needs a reason. */
 export const withRequiredReason = (called: LedgerFunction): LedgerFunction => ({
   ...called,
-  params: {...called.params, required: [...new Set([...(called.params.required ?? []), REASON])]},
+  parameters: {
+    ...called.parameters,
+    required: [...new Set([...(called.parameters.required ?? []), REASON])],
+  },
 });
 
 /** Adds what a dry run needs besides the arguments that name the record. */
 export function completeForDryRun(called: LedgerFunction, action: Action): Action {
-  const schema = findReason(called) ?? {};
-  const placeholder = isPrivate(schema)
+  const type = findReason(called);
+  const placeholder = type?.private
     ? [{"...": "A".repeat(43)}]
-    : "?".repeat(Math.min(schema.minLength || 1, 1000));
+    : "?".repeat(Math.min(type?.min || 1, 1000));
   return {
     ...(needsReason(called) && {[REASON]: placeholder}),
     ...(isRestricted(called.params) && {[READERS]: []}),
@@ -64,7 +66,7 @@ export class Reason {
 
   constructor(all: LedgerFunction[]) {
     const taking = all.filter(findReason);
-    const shown = taking.find((one) => !isPrivate(findReason(one)!)) ?? taking.at(0);
+    const shown = taking.find((one) => !findReason(one)!.private) ?? taking.at(0);
     this.#names = taking.map(({name}) => name);
     this.isClosed = taking.some((one) => listReadRules(scopeOf(one).name).length > 0);
     if (!shown) return;

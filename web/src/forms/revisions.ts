@@ -5,9 +5,15 @@ import {findDigests} from "jotchain/disclosures";
 import {FILE_ROOT, isFile} from "jotchain/file_values";
 import {READERS, isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction} from "jotchain/types";
-import {isPrivate, propertiesOf, propertyOf, withProperties} from "../registers/properties";
-import {REMOVE_FILES, takesFiles} from "../registers/schema";
+import {REMOVE_FILES} from "../registers/arguments";
 import {labelIn, scopeOf} from "../registers/scope";
+import {
+  isSealedType,
+  partsOf,
+  takesFiles,
+  typeOfRecord,
+  withParts,
+} from "../registers/served_types";
 import {
   type Verb,
   describeCollection,
@@ -35,28 +41,14 @@ export const takesRevision = (called: LedgerFunction): boolean => scopeOf(called
  */
 export function withoutRevision(called: LedgerFunction): LedgerFunction {
   if (!takesRevision(called)) return called;
-  const record = propertyOf(called.params, "record");
-  const [all, members] = [propertiesOf(called.params), propertiesOf(record)];
+  const record = typeOfRecord(called);
+  const [all, members] = [partsOf(called.parameters), partsOf(record)];
   all.delete("revision");
   members.delete(REMOVE_FILES);
   const {columns} = describeCollection(scopeOf(called).name);
   const required = columns.filter((one) => one.presence === "always_stored").map(({name}) => name);
-  all.set(
-    "record",
-    withProperties(
-      record,
-      members,
-      required.filter((name) => members.has(name)),
-    ),
-  );
-  return {
-    ...called,
-    params: withProperties(
-      {type: "object"},
-      all,
-      called.params.required?.filter((name) => name !== "revision") ?? [],
-    ),
-  };
+  all.set("record", withParts(record, members, required));
+  return {...called, parameters: withParts(called.parameters, all)};
 }
 
 /** The files that stay in a list keep their digests, and so their readers. */
@@ -113,9 +105,9 @@ function repeatPrivateValues(
   edits: Edits,
   shown: unknown,
 ): [string, unknown][] {
-  const properties = propertiesOf(propertyOf(called.params, "record"));
+  const types = partsOf(typeOfRecord(called));
   return entriesOf(stored)
-    .filter(([name, value]) => properties.has(name) && !edits.has(name) && hasDigests(value))
+    .filter(([name, value]) => types.has(name) && !edits.has(name) && hasDigests(value))
     .map(([name]) => {
       const value = memberOf(shown, name);
       if (value === undefined || hasDigests(value))
@@ -142,19 +134,19 @@ export function makeUpdate(
   edits: Edits,
   {shown, reason}: {shown?: unknown; reason?: string} = {},
 ): Action {
-  const properties = propertiesOf(propertyOf(called.params, "record"));
+  const types = partsOf(typeOfRecord(called));
   const hasNewReaders = listChangedReaders(scopeOf(called).name, stored, edits).length > 0;
-  const takes = ([name]: [string, unknown]): boolean => properties.has(name);
+  const takes = ([name]: [string, unknown]): boolean => types.has(name);
   const kept = entriesOf(stored)
     .filter(takes)
-    .filter(([name]) => !isPrivate(properties.get(name)!) && !takesFiles(properties.get(name)!));
+    .filter(([name]) => !types.get(name)!.private && !takesFiles(types.get(name)!));
   const edited = [...edits].filter(takes).map(([name, value]): [string, unknown] => {
-    const schema = properties.get(name)!;
-    if (schema.items && takesFiles(schema))
+    const type = types.get(name)!;
+    if (type.items && takesFiles(type))
       return [name, keepStoredFiles(value, hasNewReaders ? [] : memberOf(stored, name))];
-    return [name, value ?? (isPrivate(schema) ? [] : undefined)];
+    return [name, value ?? (isSealedType(type) ? [] : undefined)];
   });
-  const removed = edited.filter(([name, value]) => !value && takesFiles(properties.get(name)!));
+  const removed = edited.filter(([name, value]) => !value && takesFiles(types.get(name)!));
   if (removed.length > 0) edited.push([REMOVE_FILES, removed.map(([name]) => name)]);
   if (hasNewReaders) edited.push(...repeatPrivateValues(called, stored, edits, shown));
   return {

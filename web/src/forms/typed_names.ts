@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A user can type a name into a reference and go on before its suggestions have arrived.
 import {searchRecords} from "../registers/linked_search";
-import {targetOf} from "../registers/properties";
 import {findTitles, ignoreUnknown, listTitleMembers} from "../registers/titles";
 import {VALUES_ONLY, readRecords} from "../state/records";
 import {cleanText} from "../texts/unicode";
@@ -12,8 +11,8 @@ import {findTypedOption} from "./options";
 const MATCHES_MAX = 200;
 
 /** Only the node can say whether such a text is a key, a name or neither. */
-const isTypedReference = ({schema, text, initial}: Draft): boolean =>
-  !!targetOf(schema) && text.value !== initial && !!cleanText(text.value);
+const isTypedReference = ({declared, text, initial}: Draft): boolean =>
+  !!declared.target && text.value !== initial && !!cleanText(text.value);
 
 async function isKey(collection: string, text: string): Promise<boolean> {
   const options = {...VALUES_ONLY, private: false};
@@ -39,7 +38,7 @@ async function findKeyOfName(collection: string, name: string): Promise<string |
 export async function resolveNames(draft: Draft): Promise<void> {
   await Promise.all(draft.parts.value.map(resolveNames));
   if (!isTypedReference(draft) || draft.findFault()) return;
-  const [collection, text] = [targetOf(draft.schema)!, draft.text.value];
+  const [collection, text] = [draft.declared.target!, draft.text.value];
   if (await isKey(collection, text)) return;
   const key = await findKeyOfName(collection, text);
   if (key !== undefined && draft.text.value === text) draft.text.value = draft.storedKey = key;

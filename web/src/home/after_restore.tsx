@@ -10,7 +10,6 @@ import {
   type Description,
   isNumbered,
   listDescriptions,
-  memberOf,
   nameSkipAction,
 } from "../state/descriptions";
 import {checkIdentifiers} from "../state/identifiers";
@@ -66,9 +65,7 @@ function OfficeNumberStep({collection, column}: OfficeNumber): VNode {
   const title = t.incidents.numbers(`${labelOf(collection)}: ${label}`);
   const create = findCreate(collection);
   if (!create) return <Step title={title} text={t.incidents.needsWriter} />;
-  const record = {
-    [column.name]: memberOf(column.schema, "type") === "integer" ? Number(next) : next,
-  };
+  const record = {[column.name]: column.type?.kind === "int" ? Number(next) : next};
   return (
     <Step title={title} text={next ? t.incidents.continueAdvice(next) : ""}>
       <Button

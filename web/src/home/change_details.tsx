@@ -16,7 +16,7 @@ const VERSIONS_MAX = 10;
 
 /** Passers-by see Home, so of a private column it shows only a choice. */
 function describeDifference({member, before, after}: Difference): string {
-  const isShown = !member.target && (!member.isPrivate || member.schema.enum);
+  const isShown = !member.target && (!member.isPrivate || member.choices);
   const [from, to] = [before, after].map((value) => (isShown ? showValue(member, value) : ""));
   const label = t.common.inSentence(member.label);
   if (!to) return t.records.changed(label);
@@ -31,7 +31,7 @@ export async function describeChange(
   signal: AbortSignal,
 ): Promise<VNode> {
   // The node logs each read of a private history, so it is read only if something of it is shown.
-  const hasPrivateChoice = listMembers(collection).some((one) => one.isPrivate && one.schema.enum);
+  const hasPrivateChoice = listMembers(collection).some((one) => one.isPrivate && one.choices);
   const [row, {versions}] = await Promise.all([
     readRecord(collection, key, {...VALUES_ONLY, signal}),
     listVersions(collection, key, {

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-import type {LedgerFunction, Schema} from "jotchain/types";
+import type {RegisterType} from "jotchain/api";
+import type {LedgerFunction} from "jotchain/types";
 import {Draft} from "../forms/draft";
 import {REASON} from "../forms/reason";
-import {plainSchema} from "../registers/plain_schema";
-import {isPrivate, targetOf} from "../registers/properties";
-import {REMOVE_FILES, findWrapper, orderMembers, takesFiles} from "../registers/schema";
+import {REMOVE_FILES, findWrapper, orderParts} from "../registers/arguments";
 import {type Scope, labelChoice, labelIn, scopeOf} from "../registers/scope";
+import {takesFiles} from "../registers/served_types";
 import {memberOf} from "../state/descriptions";
 import {t} from "../texts";
 import {formatList} from "../texts/format";
 import {asText} from "./row";
 
-type Place = {steps: string[]; schema: Schema; isPrivate: boolean};
+type Place = {steps: string[]; type: RegisterType; isPrivate: boolean};
 
 /** An argument that a column can fill.  It has the same label and limits as in a form. */
 export class Field {
@@ -28,7 +28,7 @@ export class Field {
     this.isPrivate = place.isPrivate;
     this.#scope = scope;
     this.#draft =
-      new Draft(place.schema, undefined, {name: this.steps.at(-1), scope, path: this.steps});
+      new Draft(place.type, undefined, {name: this.steps.at(-1), scope, path: this.steps});
     const groups = this.steps.map((_, at) => labelIn(scope, this.steps.slice(0, at + 1)))
       .slice(hasWrapper ? 1 : 0, -1);
     this.label = [...groups, this.#draft.label].join(": ");
@@ -40,7 +40,7 @@ export class Field {
   }
 
   get isReference() {
-    return !!targetOf(this.#draft.schema);
+    return !!this.#draft.declared.target;
   }
 
   /** Only such a field can get several columns. */
@@ -53,15 +53,15 @@ export class Field {
     const {choices, kind, limits} = this.#draft;
     const labels = choices?.map((choice) => this.show(choice));
     if (labels) return t.forms.mustBe(this.label, formatList(labels, "disjunction"));
-    if (kind === "array") return t.forms.mustBe(this.label, t.import.list);
+    if (kind === "list") return t.forms.mustBe(this.label, t.import.list);
     return (this.isText ? t.import.mustHave : t.forms.mustBe)(this.label, limits);
   }
 
   /** Dates and numbers keep the spelling that is saved.  A time or an id would tell nothing. */
   show(value: unknown): string {
-    const {schema: {format = ""}, type} = this.#draft;
+    const {kind, type} = this.#draft;
     if (this.#draft.choices) return labelChoice(this.#scope, this.steps, asText(value));
-    const isTranslated = ["instant", "organisation", "wallet"].includes(format) && !!value;
+    const isTranslated = ["time", "organisation", "wallet"].includes(kind) && !!value;
     return (isTranslated && type.show?.(asText(value))) || asText(value);
   }
 
@@ -71,19 +71,19 @@ export class Field {
 }
 
 function listPlaces(parent: Place, scope: Scope): Place[] {
-  if (takesFiles(parent.schema) || (scope.verb && parent.steps[1] === REMOVE_FILES)) return [];
-  if (parent.schema.type !== "object") return [parent];
-  return orderMembers(parent.schema, scope, parent.steps).flatMap(([name, declared]) => listPlaces({
+  if (takesFiles(parent.type) || (scope.verb && parent.steps[1] === REMOVE_FILES)) return [];
+  if (parent.type.kind !== "object") return [parent];
+  return orderParts(parent.type, scope, parent.steps).flatMap(([name, type]) => listPlaces({
     steps: [...parent.steps, name],
-    schema: plainSchema(declared),
-    isPrivate: parent.isPrivate || isPrivate(declared),
+    type,
+    isPrivate: parent.isPrivate || !!type.private,
   }, scope));
 }
 
 export function listFields(called: LedgerFunction) {
   const scope = scopeOf(called);
-  const hasWrapper = scope.verb === "update" || findWrapper(called.params) !== undefined;
-  return listPlaces({steps: [], schema: called.params, isPrivate: false}, scope)
+  const hasWrapper = scope.verb === "update" || findWrapper(called.parameters) !== undefined;
+  return listPlaces({steps: [], type: called.parameters, isPrivate: false}, scope)
     .filter(({steps}) => scope.verb !== "update" || steps[0] !== REASON)
     .map((place) => new Field(place, scope, hasWrapper));
 }

@@ -2,7 +2,7 @@
 // The page #import[/FUNCTION].  Only its components have the file, so a sign-out forgets it.
 import type {LedgerFunction} from "jotchain/types";
 import {useLayoutEffect, useState} from "preact/hooks";
-import {mayImport} from "../registers/schema";
+import {mayImport} from "../registers/arguments";
 import {describeAction} from "../state/descriptions";
 import {lastTable} from "../state/last_table";
 import {findFunction, functions, mayCall, me} from "../state/network";

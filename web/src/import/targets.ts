@@ -6,7 +6,7 @@ import {findObstacle} from "../forms/readers";
 import {findCreate, findUpdate} from "../forms/revisions";
 import {findKeyArgument, functionsUsing} from "../records/actions";
 import {listMembers} from "../registers/members";
-import {createsRecord, findSubject, mayImport} from "../registers/schema";
+import {createsRecord, findSubject, mayImport} from "../registers/arguments";
 import {listCollections} from "../state/collections";
 import {
   describeAction,

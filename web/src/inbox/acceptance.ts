@@ -75,7 +75,7 @@ async function tryLinked(write: Write, action: Action): Promise<[string, Action]
   const {key} = changes.find(({collection}) => collection === write.collection)!;
   if (!isNumbered(write.collection)) return [key, action];
   const [name] = describeCollection(write.collection).key;
-  const isInteger = write.call.draft.find(["record", name])?.kind === "integer";
+  const isInteger = write.call.draft.find(["record", name])?.kind === "int";
   return [key, withColumn(action, name, isInteger ? Number(key) : key)];
 }
 

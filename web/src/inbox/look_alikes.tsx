@@ -26,10 +26,10 @@ import type {Part} from "./parts";
 
 const SEARCHED_TEXT = /^(?=.*[\p{L}\p{N}]).{1,100}$/u;
 
-function findKind({name, schema, scope}: Member): Answer["kind"] | undefined {
-  if (schema.format === "date") return "date";
+function findKind({name, declared: {kind, key}, scope}: Member): Answer["kind"] | undefined {
+  if (kind === "date") return "date";
   if (describeCollection(scope.name).key.join() === name) return "key";
-  if (schema.type !== "string" || schema.enum || schema.format) return undefined;
+  if ((kind !== "string" && kind !== "email") || key) return undefined;
   return listTitleMembers(scope.name).some((one) => one.name === name) ? "title" : "text";
 }
 

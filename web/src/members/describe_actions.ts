@@ -5,7 +5,6 @@ import {readJoinRequest, readOrganisationRequest, readToken} from "jotchain";
 import type {NetworkParams, Register} from "jotchain/api";
 import {fromBase64url, sha256, toHex} from "jotchain/encoding.js";
 import type {Action, CodedText, ContractChange, LedgerFunction} from "jotchain/types";
-import {listArguments} from "../registers/schema";
 import {findFunction, members, network} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
@@ -17,6 +16,7 @@ import {
   type ContractAction, type OrganisationAction, describeContract, describeOrganisation,
 } from "./organisation_actions";
 import {describeRoles, explainRoles, listRoles} from "./roles";
+import {listArguments} from "./signed_arguments";
 
 export const NEWEST_PROTOCOL = 4;
 

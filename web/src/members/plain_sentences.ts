@@ -6,7 +6,8 @@ import type {CodedText} from "jotchain/types";
 import {colourOf} from "../registers/choice_colours";
 import {findChoice, findColumnIn} from "../registers/columns";
 import {ContractWords} from "../registers/contract_words";
-import {findKind, nameType} from "../registers/kinds";
+import {isSimple} from "../registers/served_types";
+import {nameType} from "../registers/type_names";
 import {listDeclaredCertificates} from "../state/certificates";
 import {findTable, memberOf, textOf, textsOf} from "../state/descriptions";
 import {t} from "../texts";
@@ -232,15 +233,16 @@ export class PlainSentences {
 
   #describeNewColumn(sentence: CodedText): string[] {
     const {table, column} = findSubject(sentence);
-    const schema = this.#proposed.schema(table, column);
-    const kind = findKind(schema);
-    if (sentence.code !== "member.new" || !kind) return [];
+    const declared = this.#proposed.type(table, column);
+    if (sentence.code !== "member.new" || !isSimple(declared)) return [];
     const words = this.#proposed;
     const label = words.column(table, column);
-    const choices = textsOf(schema.enum).map((one) => words.choice(table, column, one));
-    const type = nameType(kind === "ref" ? schema.format! : kind, (name) => words.table(name));
+    const choices = textsOf(declared.choices).map((one) => words.choice(table, column, one));
+    const type = nameType(`${declared.kind}:${declared.target}`, (name) => words.table(name));
     return [
-      schema.enum ? t.plain.hasChoices(label, formatList(choices)) : t.plain.hasType(label, type),
+      declared.choices
+        ? t.plain.hasChoices(label, formatList(choices))
+        : t.plain.hasType(label, type),
     ];
   }
 
@@ -263,7 +265,7 @@ export class PlainSentences {
         const [from, to] = [old, next].map((one) => one.column(table, column));
         const subject = `${from} ${words.terms.in} ${old.table(table)}`;
         if (from !== to) found.push(words.renamed(subject, to));
-        for (const value of textsOf(old.schema(table, column).enum)) {
+        for (const value of textsOf(old.type(table, column).choices)) {
           const [was, is] = [old, next].map((one) => one.choice(table, column, value));
           if (was !== is) found.push(words.renamed(words.choiceOf(was, subject), is));
           const [had, has] = [present, proposed].map((one) => colourOf(findChoice(one, value)));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Roles in words.
-import {listArguments} from "../registers/schema";
+import {hasPrivatePart} from "../registers/served_types";
 import {certificateKinds, titleOfKind} from "../state/certificates";
 import {
   contracts,
@@ -117,7 +117,7 @@ export const listUsedRoles = () =>
   ].sort();
 
 export const listPrivateWriters = () =>
-  functions.value.filter(({params}) => listArguments(params).some((one) => one.isPrivate));
+  functions.value.filter(({parameters}) => hasPrivatePart(parameters));
 
 export const listReadingRolesOf = ({collections}: {collections: string[]}) =>
   collections.filter((name) => !isDeclared(name) || hasPrivate(name)).map((name) => READS + name);

@@ -16,8 +16,8 @@ import {Reason, ReasonField} from "../forms/reason";
 import {describeFailure} from "../forms/refusals";
 import {makeUpdate, withoutRevision} from "../forms/revisions";
 import {fitsStep} from "../registers/rights";
-import {takesFiles} from "../registers/schema";
 import {labelChoice, labelIn, rankIn, scopeOf, scopeOfCollection} from "../registers/scope";
+import {takesFiles} from "../registers/served_types";
 import {type Change, type Description, save, unlessOffline} from "../state/changes";
 import {describeCollection, hasPrivate, memberOf, textsOf} from "../state/descriptions";
 import {linkToList, linkToRecord, navigate} from "../state/router";
@@ -311,8 +311,8 @@ function SameValueSheet(props: Props): VNode {
   // A private file is uploaded for the readers of one record.
   const [fields] = useState(() =>
     record.parts.value.filter(
-      ({name, isFixed, isPrivate, schema}) =>
-        !isFixed && !key.includes(name) && !(isPrivate && takesFiles(schema)),
+      ({name, isFixed, isPrivate, declared}) =>
+        !isFixed && !key.includes(name) && !(isPrivate && takesFiles(declared)),
     ),
   );
   const choose = (index: number): unknown => (record.parts.value = fields.slice(index, index + 1));

@@ -2,15 +2,14 @@
 // Finds the functions that can be applied to a record.  Without a description, only the names of
 // their arguments tell.
 import {findDigests} from "jotchain/disclosures";
-import {READERS} from "jotchain/schema";
 import type {LedgerFunction, RecordName} from "jotchain/types";
 import {REASON, findReason} from "../forms/reason";
 import {revisionOf} from "../forms/revisions";
-import {columnOf, listPredecessors} from "../registers/columns";
-import {isPrivate, propertiesOf, propertyOf, targetOf} from "../registers/properties";
+import {columnOf, listPredecessors, listStoredTypes} from "../registers/columns";
+import {createsRecord, findCollection, findSubject, unwrapParameters} from "../registers/arguments";
 import {
-  createsRecord, findCollection, findSubject, listArguments, unwrapParams,
-} from "../registers/schema";
+  findPublicTarget, hasPrivatePart, isSealedType, isStoredAsText, partsOf, typeOfPart,
+} from "../registers/served_types";
 import {isOfCertificate} from "../state/certificates";
 import {
   type Verb, describeAction, describeCollection, entriesOf, findContract, hasHistory,
@@ -31,14 +30,14 @@ export const nameGenerated = (collection: string, verb: Verb): string | undefine
 
 /** Returns the name of the argument that takes a key of the collection. */
 export function findKeyArgument(called: LedgerFunction, collection: string) {
-  const properties = propertiesOf(called.params);
+  const parts = partsOf(called.parameters);
   const described = describeAction(called.name);
   if (described?.verb) return;
-  const reference = [...described?.order ?? [], ...properties.keys()]
-    .find((name) => targetOf(properties.get(name) ?? {}) === collection);
+  const reference = [...described?.order ?? [], ...parts.keys()]
+    .find((name) => findPublicTarget(typeOfPart(called.parameters, name)) === collection);
   if (reference || described) return reference;
   const takesOwnKey = !createsRecord(called) && (findSubject(called) ?? collection) === collection;
-  return [...properties].find(([name, {type}]) => type === "string" &&
+  return [...parts].find(([name, type]) => isStoredAsText(type) && !type.private &&
     (name === "id" || name === "key" ? takesOwnKey : findCollection(name) === collection))?.[0];
 }
 
@@ -71,12 +70,11 @@ export function listErasable(
 }
 
 /** Returns the names with which a generated `erase` reaches all private values of any record. */
-export function listAllErasable({params}: LedgerFunction, collection: string): string[] {
-  const {contract, schema, removed} = describeCollection(collection);
-  const names = propertyOf(params, "erased").items?.enum;
-  const all = names ? textsOf(names) : [...[...propertiesOf(schema)]
-    .filter(([, member]) => listArguments(member).some((one) => one.isPrivate))
-    .map(([name]) => name), ...removed];
+export function listAllErasable({parameters}: LedgerFunction, collection: string): string[] {
+  const {contract, removed} = describeCollection(collection);
+  const names = typeOfPart(parameters, "erased").items?.choices;
+  const all = names ? textsOf(names) : [...[...listStoredTypes(collection)]
+    .filter(([, type]) => hasPrivatePart(type)).map(([name]) => name), ...removed];
   // From generation 4 on, the contract erases the predecessors of a column with it.
   if ((findContract(contract)?.generation ?? 0) < 4) return all;
   const earlier = all.flatMap((name) => listPredecessors(collection, name));
@@ -85,14 +83,13 @@ export function listAllErasable({params}: LedgerFunction, collection: string): s
 
 /** An erasure of such a column leaves its present value, and ends only the earlier private ones. */
 export function hasBecomePublic(collection: string, name: string): boolean {
-  const column = columnOf(collection, name);
-  const member = propertiesOf(describeCollection(collection).schema).get(column);
-  return !!member && !listArguments(member).some((one) => one.isPrivate);
+  const type = listStoredTypes(collection).get(columnOf(collection, name));
+  return !!type && !hasPrivatePart(type);
 }
 
 /** Whether the function takes the id and the members of the record, as `update_book` does. */
 export function corrects(called: LedgerFunction, collection: string, value: unknown) {
-  const {required = []} = unwrapParams(called.params);
+  const {required = []} = unwrapParameters(called.parameters);
   return isCorrection(called) && findSubject(called) === collection &&
     required.includes("id") &&
     required.every((name) => name === "id" || memberOf(value, name) !== undefined);
@@ -104,13 +101,13 @@ export function corrects(called: LedgerFunction, collection: string, value: unkn
  * public argument.
  */
 export function makeCallFor(called: LedgerFunction, record: RecordName & {stored: unknown}) {
-  const {required = []} = called.params;
+  const {required = []} = called.parameters;
   const keyArgument = findKeyArgument(called, record.collection);
   const described = describeAction(called.name);
   if (described) {
     const action = {action: called.name, ...keyArgument ? {[keyArgument]: record.key}
       : keyArguments(record.collection, record.stored)};
-    const known = [keyArgument, READERS, findReason(called) && REASON];
+    const known = [keyArgument, findReason(called) && REASON];
     if (keyArgument) return required.every((name) => known.includes(name)) ? action : undefined;
     if (described.collection !== record.collection) return;
     if (described.verb === "erase") return {...action, erased: listErasable(called, record)};
@@ -120,6 +117,6 @@ export function makeCallFor(called: LedgerFunction, record: RecordName & {stored
   const values = required.map((name) =>
     [name, name === keyArgument ? record.key : memberOf(record.stored, name)] as const);
   if (values.some(([name, value]) =>
-    value === undefined || isPrivate(propertyOf(called.params, name)))) return;
+    value === undefined || isSealedType(typeOfPart(called.parameters, name)))) return;
   if (values.length > 0) return {...Object.fromEntries(values), action: called.name};
 }

@@ -9,6 +9,7 @@ import {isConcealed} from "../registers/concealed";
 import {isReadable} from "../registers/derived";
 import {findHolder} from "../registers/derived_values";
 import {type Member, isForPeople, isSignOff, isTechnical} from "../registers/members";
+import {isSimple, isStoredAsText} from "../registers/served_types";
 import {type Titles, readTitles} from "../registers/titles";
 import {applyStates} from "../state/cells";
 import {describeCollection, memberOf} from "../state/descriptions";
@@ -98,7 +99,7 @@ function makeFirstColumn(
   first?: Member,
 ): TableColumn {
   const {key: parts} = describeCollection(collection);
-  const isByKey = !first || (parts.length === 1 && first.schema.type === "string");
+  const isByKey = !first || (parts.length === 1 && isStoredAsText(first.declared));
   return {
     member: first,
     title: first?.label ?? labelOf("id"),
@@ -147,14 +148,13 @@ export function makeColumns(
   return [
     firstColumn,
     ...shown.map((member): TableColumn => {
-      const isSimple =
-        !member.isList && member.members.length === 0 && member.schema.type !== "object";
+      const isSortable = isSimple(member) || member.kind === "any";
       const {cellClass} = member.type;
       return {
         member,
         title: member.label,
         class: member.isList && cellClass !== "prose" ? undefined : cellClass,
-        sort: isSimple && isReadable(member) ? member.name : undefined,
+        sort: isSortable && isReadable(member) ? member.name : undefined,
         cell: (row) => <Cell member={member} row={row} />,
       };
     }),

@@ -10,9 +10,9 @@ import {Call, CallFields} from "../forms/call";
 import {describeFailure, isAboutRevision} from "../forms/refusals";
 import {makeUpdate, revisionOf, takesRevision, withoutRevision} from "../forms/revisions";
 import {type Member, findMember, listMembers, toCurrentForm} from "../registers/members";
-import {propertiesOf, propertyOf} from "../registers/properties";
-import {findWrapper, titleOf} from "../registers/schema";
+import {findWrapper, titleOf} from "../registers/arguments";
 import {scopeOfCollection} from "../registers/scope";
+import {partsOf, typeOfPart} from "../registers/served_types";
 import {findChange} from "../state/change_list";
 import {type Change, save, unlessOffline} from "../state/changes";
 import {waitUntil} from "../state/wait_until";
@@ -53,13 +53,13 @@ function findWaitingEdits(collection: string, key: string): Edits {
 
 /** Returns the argument that has the members, unless they are the arguments. */
 const findRecordArgument = (called: LedgerFunction): string | undefined =>
-  takesRevision(called) ? "record" : findWrapper(called.params);
+  takesRevision(called) ? "record" : findWrapper(called.parameters);
 
 function toArguments(called: LedgerFunction, key: string, record: unknown, edits: Edits) {
   const wrapper = findRecordArgument(called);
-  const properties = propertiesOf(wrapper ? propertyOf(called.params, wrapper) : called.params);
+  const parts = partsOf(wrapper ? typeOfPart(called.parameters, wrapper) : called.parameters);
   const values = Object.fromEntries([["id", key] as const, ...entriesOf(record), ...edits]
-    .filter(([name]) => properties.has(name)));
+    .filter(([name]) => parts.has(name)));
   return wrapper ? {[wrapper]: values} : values;
 }
 

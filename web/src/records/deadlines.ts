@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The actions of a record can change when one of its times passes, which no event announces.
 import {useEffect} from "preact/hooks";
-import {propertiesOf} from "../registers/properties";
-import {describeCollection, memberOf, textOf} from "../state/descriptions";
+import {listStoredTypes} from "../registers/columns";
+import {memberOf, textOf} from "../state/descriptions";
 import {notify} from "../state/events";
 
 /** The node's clock may be a little behind. */
@@ -12,8 +12,8 @@ const DELAY_MAX_MS = 2 ** 31 - 1;
 
 export function useDeadlines(collection: string, stored: unknown): void {
   useEffect(() => {
-    const timers = [...propertiesOf(describeCollection(collection).schema)]
-      .filter(([, {format}]) => format === "instant")
+    const timers = [...listStoredTypes(collection)]
+      .filter(([, {kind}]) => kind === "time")
       .map(([name]) => Date.parse(textOf(memberOf(stored, name))) + MARGIN_MS - Date.now())
       .filter((delay) => delay > 0 && delay <= DELAY_MAX_MS)
       .map((delay) => setTimeout(() => notify([collection]), delay));

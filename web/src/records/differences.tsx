@@ -3,7 +3,7 @@
 import {isSealed} from "jotchain";
 import {canonicalJson, isObject} from "jotchain/encoding";
 import {type Member, findMember, isRevision, isSignOff} from "../registers/members";
-import {compareNames, isAuthor, isEmptyList} from "../registers/schema";
+import {compareNames, isAuthor, isEmptyList} from "../registers/arguments";
 import {NO_SCOPE} from "../registers/scope";
 import type {Titles} from "../registers/titles";
 import {entriesOf, memberOf, textOf} from "../state/descriptions";

@@ -29,9 +29,9 @@ const PAGES_MAX = 4;
 
 type Offer = {values: unknown[]; isComplete: boolean; undecided?: number};
 
-function listFixedValues({schema, isOwner}: Member): unknown[] | undefined {
+function listFixedValues({declared, choices, isOwner}: Member): unknown[] | undefined {
   if (isOwner) return [...organisations.value.keys()];
-  return schema.type === "boolean" ? [true, false] : schema.enum;
+  return declared.kind === "bool" ? [true, false] : choices;
 }
 
 /** Returns values that records have.  A large collection has more, which a search finds. */
@@ -102,10 +102,17 @@ function ValueChoice({member, ticked}: {member: Member; ticked: Signal<unknown[]
 type Entry = {member: Member; condition: Condition; from: Draft; to: Draft; refers: Draft};
 
 function startEntry(member: Member, {from, to, refers, isEmpty}: Partial<Filter> = {}): Entry {
-  const {name, path, scope, schema} = member;
-  const type = schema.type ?? (member.target ? "string" : "integer");
+  const {name, path, scope, declared, target} = member;
+  const kind = declared.kind !== "any" ? declared.kind : target ? "string" : "int";
+  // A bound can lie outside the limits of the column.
+  const type = {
+    kind,
+    decimals: declared.decimals,
+    target: declared.target,
+    presumed: declared.presumed,
+  };
   const make = (value: unknown, isOptional: boolean): Draft =>
-    new Draft({...schema, type}, value, {name, path, scope, isOptional});
+    new Draft(type, value, {name, path, scope, isOptional});
   const usual = (from ?? to) === undefined ? listConditions(member)[0] : "range";
   const condition = isEmpty === undefined ? usual : isEmpty ? "empty" : "notEmpty";
   return {

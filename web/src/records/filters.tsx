@@ -7,6 +7,7 @@ import {isConcealed} from "../registers/concealed";
 import {isReadable} from "../registers/derived";
 import {type Member, isForPeople, withInnerReferences} from "../registers/members";
 import {findPathEnd} from "../registers/paths";
+import {isSimple} from "../registers/served_types";
 import {type Titles, readTitles, showValue} from "../registers/titles";
 import {itemsOf, textOf} from "../state/descriptions";
 import type {Filter} from "../state/list_views";
@@ -20,14 +21,13 @@ export type Condition = "range" | "oneOf" | "refers" | "empty" | "notEmpty";
 
 /** Returns the conditions that suit a member, the most useful one first. */
 export function listConditions(member: Member): Condition[] {
-  const {schema, type, isList, members, target} = member;
+  const {declared, type, target} = member;
   const byPresence: Condition[] = ["empty", "notEmpty"];
   if (!isReadable(member) || isConcealed(member) || !isForPeople(member)) return [];
   if (target) return member.path.length > 1 ? ["refers"] : ["refers", ...byPresence];
   // A member of an unknown type can have texts or numbers.
-  if (!schema.type) return ["oneOf", "range", ...byPresence];
-  if (isList || members.length > 0 || schema.type === "object" || !type.condition)
-    return byPresence;
+  if (declared.kind === "any") return ["oneOf", "range", ...byPresence];
+  if (!isSimple(member) || !type.condition) return byPresence;
   return [type.condition, ...byPresence];
 }
 

@@ -6,13 +6,13 @@ import type {Member} from "../registers/members";
 import type {Filter, View} from "../state/list_views";
 
 /** Returns undefined unless the type of the member clearly has this value. */
-function convertValue({schema, target}: Member, value: unknown): unknown {
+function convertValue({declared: {kind}, choices, target}: Member, value: unknown): unknown {
   const text = String(value);
-  if (schema.enum) return schema.enum.includes(text) ? text : undefined;
-  if (schema.type === "integer") return /^-?\d{1,15}$/.test(text) ? Number(text) : undefined;
-  if (schema.type === "boolean") return typeof value === "boolean" ? value : undefined;
-  if (schema.format === "date") return /^\d{4}-\d\d-\d\d$/.test(text) ? text : undefined;
-  if (schema.format?.startsWith("decimal:")) return /^-?\d+(\.\d+)?$/.test(text) ? text : undefined;
+  if (choices) return choices.includes(text) ? text : undefined;
+  if (kind === "int") return /^-?\d{1,15}$/.test(text) ? Number(text) : undefined;
+  if (kind === "bool") return typeof value === "boolean" ? value : undefined;
+  if (kind === "date") return /^\d{4}-\d\d-\d\d$/.test(text) ? text : undefined;
+  if (kind === "decimal") return /^-?\d+(\.\d+)?$/.test(text) ? text : undefined;
   return target ? undefined : text;
 }
 

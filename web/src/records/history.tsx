@@ -9,7 +9,7 @@ import {
 } from "../registers/columns";
 import {isForPeople, isTechnical, listMembers} from "../registers/members";
 import {nameStepBetween} from "../registers/rights";
-import {isEmptyList} from "../registers/schema";
+import {isEmptyList} from "../registers/arguments";
 import {type Titles, readTitles} from "../registers/titles";
 import {
   describeAction, describeCollection, hasHistory, hasPrivate, memberOf,

@@ -42,18 +42,17 @@ export function listParts(
 }
 
 function SimpleValue({member, value, titles, isPlain}: ValueProps & {value: string}): VNode {
-  const {schema, target, isOwner, isPrivate} = member;
+  const {choices, target, isOwner, isPrivate} = member;
   if (isOwner) return <Affiliation id={value} />;
-  if (!target && !member.type.show && !schema.enum)
-    return <Value value={showValue(member, value)} />;
+  if (!target && !member.type.show && !choices) return <Value value={showValue(member, value)} />;
   const text = <bdi>{showDirections(showValue(member, value, titles))}</bdi>;
-  if (schema.enum)
+  if (choices)
     return (
       <span
         class="choice"
         data-colour={
           colourChoice(member.scope, member.path, value) ??
-          NEUTRAL_COLOURS[schema.enum.indexOf(value) % NEUTRAL_COLOURS.length]
+          NEUTRAL_COLOURS[choices.indexOf(value) % NEUTRAL_COLOURS.length]
         }
       >
         {text}
@@ -108,10 +107,10 @@ export const alignOf = (member: Member): string | undefined =>
 /** Like `MemberValue`, but with a table for objects, buttons for a file, and a link for an address. */
 export function FullValue(props: ValueProps): VNode {
   const {
-    member: {members, isPrivate, target, schema},
+    member: {members, isPrivate, target, choices},
     value,
   } = props;
-  if (typeof value === "string" && !target && !schema.enum && isWebAddress(value))
+  if (typeof value === "string" && !target && !choices && isWebAddress(value))
     return (
       <a href={value} target="_blank" rel="noopener noreferrer">
         <Value value={value} />

@@ -7,8 +7,8 @@ import {isLeftOut} from "../forms/left_out";
 import {completeForDryRun, withRequiredReason} from "../forms/reason";
 import {type Refusal, isAboutOwner, isAboutReferences, isAboutRevision} from "../forms/refusals";
 import {makeUpdate, revisionOf} from "../forms/revisions";
-import {propertyOf} from "../registers/properties";
 import {fitsStep, identifyStep, joinSteps, listOwnSteps} from "../registers/rights";
+import {typeOfRecord} from "../registers/served_types";
 import {narrowToRecord} from "../registers/topics";
 import {
   type Verb,
@@ -64,7 +64,7 @@ function makeOffer(called: LedgerFunction, collection: string, value: unknown): 
   const label = labelOf(called.name);
   if (described?.verb) {
     const {verb, sign} = described;
-    const isUsable = verb !== "update" || propertyOf(called.params, "record").type === "object";
+    const isUsable = verb !== "update" || typeOfRecord(called).kind === "object";
     if (described.collection !== collection || !isUsable) return;
     if (verb === "create" || verb === "recompute") return;
     return {
@@ -172,7 +172,7 @@ export async function findRefusal(
   if (offer.step) return run(makeStep(called, offer.step, record.stored));
   if (offer.picked) {
     const action = {action: called.name, ...nameRecord(offer, record)};
-    return called.params.required?.every((name) => name in action) ? run(action) : undefined;
+    return called.parameters.required?.every((name) => name in action) ? run(action) : undefined;
   }
   const isDescribed = !!describeAction(called.name);
   // An action that takes values of an organisation is never `for any owner`.

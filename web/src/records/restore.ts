@@ -29,9 +29,9 @@ import {
   renameMembers,
   toCurrentForm,
 } from "../registers/members";
-import {propertiesOf, propertyOf} from "../registers/properties";
 import {mayChange} from "../registers/rights";
-import {isEmptyList} from "../registers/schema";
+import {isEmptyList} from "../registers/arguments";
+import {partsOf, typeOfRecord} from "../registers/served_types";
 import {type Titles, readTitles, showValue} from "../registers/titles";
 import {describeCollection, entriesOf, memberOf} from "../state/descriptions";
 import {me} from "../state/network";
@@ -149,7 +149,7 @@ function describeRemoved(collection: string, name: string, value: unknown): stri
 function findLoss(member: Member, {called, earlier, present, titles}: Task): string {
   const {name, label, isOwner, scope} = member;
   const value = valueIn(earlier.shown, member);
-  const isTaken = propertiesOf(propertyOf(called.params, "record")).has(name);
+  const isTaken = partsOf(typeOfRecord(called)).has(name);
   const isRequired = isAlwaysStored(scope.name, name) && !member.isPrivate;
   if (
     present &&
@@ -181,13 +181,11 @@ function makeAction({called, earlier, present}: Task, edits: Map<string, unknown
       ...makeUpdate(called, present.stored, edits, {shown: present.shown}),
       ...(findDigests(present.stored).length === 0 && readers),
     };
-  const schema = propertyOf(called.params, "record");
-  const record = [...propertiesOf(schema).keys()].map((name) => [
+  const type = typeOfRecord(called);
+  const record = [...partsOf(type).keys()].map((name) => [
     name,
     edits.get(name) ??
-      (schema.required?.includes(name)
-        ? withoutPrivate(memberOf(earlier.stored, name))
-        : undefined),
+      (type.required?.includes(name) ? withoutPrivate(memberOf(earlier.stored, name)) : undefined),
   ]);
   return {
     action: called.name,
@@ -236,7 +234,7 @@ function makeRestoration(
       !isSame(valueIn(earlier.shown, one), valueIn(present?.shown, one)),
   );
   const task = {called, earlier, present, titles};
-  const taken = propertiesOf(propertyOf(called.params, "record"));
+  const taken = partsOf(typeOfRecord(called));
   const differences = members
     .filter((one) => taken.has(one.name) && !findLoss(one, task))
     .map((member) => ({

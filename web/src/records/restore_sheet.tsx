@@ -62,7 +62,7 @@ function RestoreSheet({record, plan}: {record: TitledRecord; plan: Restoration})
   });
   const fields = plan.asked
     .flatMap((name) => call.draft.find(["record", name]) ?? [])
-    .filter((field) => field.isAsked && !field.attachment && field.kind !== "array");
+    .filter((field) => field.isAsked && !field.attachment && field.kind !== "list");
   function submit(): unknown {
     const obstacle = findObstacle(called, call.readers.value);
     if (obstacle) throw new Error(obstacle);

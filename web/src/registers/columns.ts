@@ -1,7 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The columns of a table, and the names under which records have them.  A change of type gives a
 // column a new member, such as `room_2` for `room`.  People know only the column.
-import type {RegisterChoice, RegisterColumn, RegisterLineage, RegisterTable} from "jotchain/api";
+import type {
+  RegisterChoice,
+  RegisterColumn,
+  RegisterLineage,
+  RegisterTable,
+  RegisterType,
+} from "jotchain/api";
 import {isObject} from "jotchain/encoding";
 import {describeCollection, memberOf} from "../state/descriptions";
 
@@ -20,6 +26,13 @@ export function findColumnIn(
 
 export const findColumn = (collection: string, path: string): RegisterColumn | undefined =>
   findColumnIn(describeCollection(collection), path);
+
+/** Returns the types of the columns that records store, by their names. */
+export function listStoredTypes(collection: string): Map<string, RegisterType> {
+  const {columns, single_value} = describeCollection(collection);
+  const stored = single_value ? [] : columns.filter(({origin}) => origin !== "derived");
+  return new Map(stored.map(({name, type}) => [name, type!]));
+}
 
 export const findChoice = (
   column: {choices: RegisterChoice[]} | undefined,

@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds the labels for the names in a contract, also in one that is only proposed.
-import type {Register, RegisterAction, RegisterColumn, RegisterTable} from "jotchain/api";
-import type {Schema} from "jotchain/types";
+import type {
+  Register,
+  RegisterAction,
+  RegisterColumn,
+  RegisterTable,
+  RegisterType,
+} from "jotchain/api";
 import {
   describeCollection,
   findContract,
@@ -15,7 +20,7 @@ import {t} from "../texts";
 import "../texts/en/columns";
 import {inWords} from "../texts/format";
 import {findChoice, findColumnIn} from "./columns";
-import {plainSchema} from "./plain_schema";
+import {UNKNOWN_TYPE} from "./served_types";
 
 const TOKENS = /"(?:[^"\\]|\\.)*"|!?exists\([\w.]+\)|[A-Za-z_][\w.]*|&&|\|\||[=!<>]=|[()]/g;
 const SIGNS = {"==": "=", "!=": "≠", "<=": "≤", ">=": "≥"};
@@ -67,9 +72,8 @@ export class ContractWords {
     if (action && action.verb !== "written") return t.verbs[action.verb](this.table(action.table));
   }
 
-  /** Returns the schema of the plain value, which is empty if there is no such column. */
-  schema(table: string, column: string): Schema {
-    return Object(plainSchema(Object(this.#findColumn(table, column)?.schema)));
+  type(table: string, column: string): RegisterType {
+    return this.#findColumn(table, column)?.type ?? UNKNOWN_TYPE;
   }
 
   /** Writes a formula or a condition of the source with labels and words. */
@@ -109,14 +113,14 @@ export class ContractWords {
 
   #labelLiteral(table: string, [name, ...rest]: string[], literal: string): string {
     if (rest.length > 0) return this.#labelLiteral(this.#targetOf(table, name), rest, literal);
-    const value = textsOf(this.schema(table, name).enum).find(
+    const value = textsOf(this.type(table, name).choices).find(
       (one) => JSON.stringify(one) === literal,
     );
     return value === undefined ? literal : JSON.stringify(this.choice(table, name, value));
   }
 
   #targetOf(table: string, column: string): string {
-    return String(this.schema(table, column).format).split(":")[1] ?? "";
+    return this.type(table, column).target ?? "";
   }
 
   #findTable(name: string): RegisterTable | undefined {

@@ -35,7 +35,7 @@ export function withDerived(collection: string, members: Member[]): Member[] {
   for (const [at, column] of columns.entries()) {
     if (column.origin !== "derived" || all.some(({name}) => name === column.name)) continue;
     all.splice(all.findIndex(({name}) => name === columns[at - 1]?.name) + 1, 0, {
-      ...readMember(scopeOfCollection(collection), [column.name], column.schema),
+      ...readMember(scopeOfCollection(collection), [column.name], column.type),
       isPrivate: column.private,
       isDerived: true,
     });

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // The members of a collection with their types and labels, for tables, filters and records.
-import type {RegisterProminence} from "jotchain/api";
+import type {RegisterKind, RegisterProminence, RegisterType} from "jotchain/api";
 import {isObject} from "jotchain/encoding";
-import {fileLimits} from "jotchain/file_values";
-import type {Collection, Schema} from "jotchain/types";
-import {describeCollection, entriesOf, itemsOf, memberOf, textOf} from "../state/descriptions";
+import type {Collection} from "jotchain/types";
+import {describeCollection, entriesOf, memberOf, textsOf} from "../state/descriptions";
 import {functions} from "../state/network";
-import {findColumn, findPresentName, listStoredDefaults} from "./columns";
-import {plainSchema} from "./plain_schema";
-import {isPrivate, propertiesOf} from "./properties";
-import {compareNames, findTarget, isShownAsPrivate, unwrapParams} from "./schema";
+import {findColumn, findPresentName, listStoredDefaults, listStoredTypes} from "./columns";
+import {compareNames, findTarget, unwrapParameters} from "./arguments";
 import {type Scope, labelIn, rankIn, scopeOfCollection} from "./scope";
+import {UNKNOWN_TYPE, partsOf} from "./served_types";
 import {typeOf} from "./types";
 import type {ValueType} from "./types/value_type";
 
@@ -19,8 +17,10 @@ export type Member = {
   label: string;
   scope: Scope;
   path: string[];
-  /** For a list, this describes its items.  It is empty if the type is not known. */
-  schema: Schema;
+  kind: RegisterKind;
+  /** For a list, these three describe its items. */
+  declared: RegisterType;
+  choices?: string[];
   type: ValueType;
   isList: boolean;
   isPrivate: boolean;
@@ -33,71 +33,51 @@ export type Member = {
   members: Member[];
 };
 
-const TYPES = ["array", "boolean", "integer", "object", "string"] as const;
-
-/** Keeps what the page uses of a schema that nothing has checked, without its members. */
-function readSchema(schema: unknown): Schema {
-  const choices = itemsOf(memberOf(schema, "enum")).filter((one) => typeof one === "string");
-  const [minLength, maxLength] = ["minLength", "maxLength"].map(
-    (name) => Number(memberOf(schema, name)) || undefined,
-  );
-  return {
-    type: TYPES.find((type) => type === memberOf(schema, "type")),
-    minLength,
-    maxLength,
-    format: textOf(memberOf(schema, "format")),
-    ...(choices.length > 0 && {enum: choices}),
-  };
-}
-
-export function readMember(scope: Scope, path: string[], declared: unknown): Member {
+export function readMember(scope: Scope, path: string[], whole = UNKNOWN_TYPE): Member {
   const name = path.at(-1)!;
-  const outer: Schema = Object(declared);
-  const plain: unknown = plainSchema(outer);
-  const isList = memberOf(plain, "type") === "array";
-  const inner: Schema = Object(isList ? memberOf(plain, "items") : plain);
-  const item = plainSchema(inner);
-  const schema = readSchema(item);
-  const target = isPrivate(outer) ? undefined : findTarget(name, schema, scope);
+  const declared = whole.items ?? whole;
+  const target = whole.private ? undefined : findTarget(name, declared, scope);
+  const isOwner = path.join() === "owner" && describeCollection(scope.name).owned;
   return {
     name,
     path,
     scope,
-    schema,
-    isList,
+    declared,
     target,
+    isOwner,
+    kind: isOwner ? "organisation" : whole.kind,
+    choices: declared.kind === "choice" ? textsOf(declared.choices) : undefined,
+    isList: whole.kind === "list",
     label: labelIn(scope, path, target),
-    type: typeOf(schema, name, scope),
-    isPrivate: isShownAsPrivate(outer) || isPrivate(inner),
-    isOwner: path.join() === "owner" && describeCollection(scope.name).owned,
-    members: fileLimits(item) ? [] : readMembers(scope, path, [...propertiesOf(item)]),
+    type: typeOf(declared, name, scope),
+    isPrivate: !!(whole.private || declared.private),
+    members: readMembers(scope, path, partsOf(declared)),
   };
 }
 
-const readMembers = (scope: Scope, parent: string[], schemas: [string, unknown][]): Member[] =>
-  schemas
-    .map(([name, schema]) => readMember(scope, [...parent, name], schema))
+const readMembers = (scope: Scope, parent: string[], types: Map<string, RegisterType>): Member[] =>
+  [...types]
+    .map(([name, type]) => readMember(scope, [...parent, name], type))
     .sort((a, b) => rankIn(scope, a.path) - rankIn(scope, b.path) || compareNames(a.name, b.name));
 
 /** Without a contract, an argument with the name of a member probably has its type. */
-function guessSchema(collection: string, name: string): Schema {
+function guessType(collection: string, name: string): RegisterType {
   return (
     functions.value
       .filter((one) => one.collections.includes(collection))
-      .map(({params}) => propertiesOf(unwrapParams(params)).get(name))
-      .find(Boolean) ?? {}
+      .map(({parameters}) => partsOf(unwrapParameters(parameters)).get(name))
+      .find(Boolean) ?? UNKNOWN_TYPE
   );
 }
 
 /** `listed` is the node's list of collections, which knows the members that records have. */
 export function listMembers(collection: string, listed: Collection[] = []): Member[] {
   const scope = scopeOfCollection(collection);
-  const schemas = propertiesOf(describeCollection(collection).schema);
-  if (scope.isDescribed) return readMembers(scope, [], [...schemas]);
+  const types = listStoredTypes(collection);
+  if (scope.isDescribed) return readMembers(scope, [], types);
   const stored = listed.find(({name}) => name === collection)?.members ?? [];
-  for (const {name} of stored)
-    if (!schemas.has(name)) schemas.set(name, guessSchema(collection, name));
-  return readMembers(scope, [], [...schemas]).map((member) => {
+  for (const {name} of stored) if (!types.has(name)) types.set(name, guessType(collection, name));
+  return readMembers(scope, [], types).map((member) => {
     const isSealed = stored.find(({name}) => name === member.name)?.private ?? member.isPrivate;
     return {...member, isPrivate: isSealed, target: isSealed ? undefined : member.target};
   });
@@ -105,7 +85,7 @@ export function listMembers(collection: string, listed: Collection[] = []): Memb
 
 /** Also returns a member for a name that the collection does not describe. */
 export const findMember = (members: Member[], scope: Scope, path: string[]): Member =>
-  members.find(({name}) => name === path.at(-1)) ?? readMember(scope, path, {});
+  members.find(({name}) => name === path.at(-1)) ?? readMember(scope, path);
 
 /** The page sends the revision of a record, and its history makes showing it needless. */
 export const isRevision = ({scope, path}: Member): boolean =>

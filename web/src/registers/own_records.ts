@@ -19,8 +19,8 @@ function readPersonalTable(table: Description): PersonalTable[] {
   const account = findColumnIn(table, column);
   const isPersonal =
     table.key.length === 1 &&
-    memberOf(account?.schema, "format") === "wallet" &&
-    account?.unique &&
+    account?.type?.kind === "wallet" &&
+    account.unique &&
     account.presence !== "always_stored";
   if (!isPersonal) return [];
   const isOwn = ({member, op, variable}: RegisterCondition): boolean =>

@@ -15,20 +15,21 @@ import {listOwnLinks} from "../state/own_views";
 import {rights} from "../state/rights";
 import {waitingViews} from "../state/waiting";
 import {t} from "../texts";
-import {propertiesOf, propertyOf, targetOf} from "./properties";
+import {findColumn} from "./columns";
+import {findPublicTarget, partsOf} from "./served_types";
 
 /** Only actions write its rows, and each row is on the page of the record that begins its key. */
 function isDetail(table: string): boolean {
-  const {schema, key} = describeCollection(table);
+  const {key} = describeCollection(table);
   return (
-    !!targetOf(propertyOf(schema, key[0])) &&
+    !!findColumn(table, key[0])?.target &&
     listViews(table).length === 0 &&
     !functions.value.some(({name}) => describeAction(name)?.collection === table)
   );
 }
 
-const listTaken = ({params}: LedgerFunction): string[] =>
-  [...propertiesOf(params).values()].flatMap((one) => targetOf(one) ?? []);
+const listTaken = ({parameters}: LedgerFunction): string[] =>
+  [...partsOf(parameters).values()].flatMap((one) => findPublicTarget(one) ?? []);
 
 /** An action that takes records is about those, although it can use other tables too. */
 const listSubjects = (one: LedgerFunction): string[] =>

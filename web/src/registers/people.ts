@@ -13,7 +13,7 @@ export const isNodeWallet = ({id, roles}: Wallet, thisNode: string): boolean =>
 function followPath(tables: RegisterTable[], table: string, [name, ...rest]: string[]): string {
   if (rest.length === 0) return `${table}.${name}`;
   const column = tables.find((one) => one.name === table)?.columns.find((one) => one.name === name);
-  return followPath(tables, String(Object(column?.schema).format).replace("ref:", ""), rest);
+  return followPath(tables, column?.target ?? "", rest);
 }
 
 function listCallerColumns(

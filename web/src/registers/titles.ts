@@ -9,7 +9,7 @@ import {readRecords} from "../state/records";
 import {traitsOf} from "../state/template";
 import {t} from "../texts";
 import {type Member, isRevision, listMembers, listReferences} from "./members";
-import {titleOf} from "./schema";
+import {titleOf} from "./arguments";
 import {labelChoice} from "./scope";
 
 /** By `COLLECTION/KEY`. */
@@ -30,7 +30,7 @@ export function showValue(member: Member, value: unknown, titles?: Titles): stri
   if (typeof value !== "string") return "";
   if (member.target) return titles?.get(`${member.target}/${value}`) ?? value;
   if (member.isOwner) return nameOrganisation(value);
-  if (member.schema.enum || (member.isDerived && !member.type.show))
+  if (member.choices || (member.isDerived && !member.type.show))
     return labelChoice(member.scope, member.path, value);
   return member.type.show?.(value) ?? value;
 }

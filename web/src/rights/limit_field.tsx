@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Keeps the changes of a role to the records that it sees.  A private column is converted first.
 import type {JSX} from "preact";
-import {type TypedColumn, canBePublicChoice, listColumns} from "../designer/columns";
+import {canBePublicChoice, listColumns} from "../designer/columns";
 import {Tick} from "../designer/controls";
 import {ConversionSheet} from "../designer/conversion/conversion_sheet";
 import {type TableRights, describeRights, selectRights} from "../members/table_rights";
 import {describePermanence} from "../registers/audience";
+import type {Member} from "../registers/members";
 import {findPathEnd} from "../registers/paths";
-import {describeCollection} from "../state/descriptions";
 import {t} from "../texts";
 import {Button, Note} from "../ui/basics";
 import {closeDialog, showDialog} from "../widgets/sheet";
@@ -21,7 +21,7 @@ type Props = {
   onReturn: (value: RoleChoices) => void;
 };
 
-function findPrivateColumn(table: string, chosen: RoleChoices): TypedColumn | undefined {
+function findPrivateColumn(table: string, chosen: RoleChoices): Member | undefined {
   return listConditionalRules(chosen)
     .flatMap(({where}) => where.map(({member}) => findPathEnd(table, member)))
     .flatMap(({scope, path}) => listColumns(scope.name).filter(({name}) => name === path[0]))
@@ -37,8 +37,7 @@ function Obstacle({table, value, onReturn}: Props): JSX.Element | null {
   const column = findPrivateColumn(table, value);
   if (!column) return null;
   const {name, label, scope} = column;
-  if (!canBePublicChoice(describeCollection(scope.name), column))
-    return <Note kind="bad" title={words.staysPrivate(label)} />;
+  if (!canBePublicChoice(column)) return <Note kind="bad" title={words.staysPrivate(label)} />;
   const {member} = listConditionalRules(value)[0].where.find(
     (one) => findPathEnd(table, one.member).isPrivate,
   )!;

@@ -5,7 +5,7 @@ import type {ComponentChildren as Children, JSX} from "preact";
 import {useState} from "preact/hooks";
 import {type ChangeBasis, ChangeSheet} from "../designer/change_sheet";
 import {showWithSource} from "../designer/column_sheets";
-import {type TypedColumn, isInitial, listColumns} from "../designer/columns";
+import {isInitial, listColumns} from "../designer/columns";
 import {Conditions, isCompleteCondition} from "../designer/conditions";
 import {SelectField, TextField, Tick} from "../designer/controls";
 import {toRoleName} from "../members/role_name";
@@ -56,7 +56,7 @@ const toReadingRight = ({columns, where}: Reading): RegisterRight =>
 const hasPrivatePart = ({isPrivate, members}: Member): boolean =>
   isPrivate || members.some(hasPrivatePart);
 
-const listStoredColumns = (table: string): TypedColumn[] =>
+const listStoredColumns = (table: string): Member[] =>
   listColumns(table).filter(
     (one) => !one.isDerived && !isSignOff(one) && !isReplaced(table, one.name),
   );
@@ -65,7 +65,7 @@ const covers = (columns: Columns, name: string): boolean =>
   columns === "all" || columns.includes(name);
 
 /** Other roles probably differ from this one only in the value of their condition. */
-function guessTestedColumn(table: string, columns: TypedColumn[]): TypedColumn {
+function guessTestedColumn(table: string, columns: Member[]): Member {
   const used = listConditionalRules(toRoleChoices(readTableRights(table))).at(0)?.where[0].member;
   return (
     columns.find(({name}) => name === used) ??
@@ -75,7 +75,7 @@ function guessTestedColumn(table: string, columns: TypedColumn[]): TypedColumn {
 }
 
 type FieldProps<T> = {table: string; value: T; onChange: (value: T) => void};
-type ColumnsProps = Omit<FieldProps<Columns>, "table"> & {all: string; offered: TypedColumn[]};
+type ColumnsProps = Omit<FieldProps<Columns>, "table"> & {all: string; offered: Member[]};
 
 const ColumnTicks = ({all, offered, value, onChange}: ColumnsProps): JSX.Element => (
   <>

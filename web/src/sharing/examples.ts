@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // The example record of a table, and a change to it.  A dry run tries it against the checks.
-import type {LedgerFunction, Schema} from "jotchain/types";
+import type {RegisterType} from "jotchain/api";
+import type {LedgerFunction} from "jotchain/types";
 import {checkFirst} from "../bulk/check";
 import {REASON, findReason} from "../forms/reason";
 import {describeFailure} from "../forms/refusals";
 import {isReplaced, isGivenNumber, isRetiredChoice} from "../registers/columns";
 import {listMembers, withInnerReferences} from "../registers/members";
-import {plainSchema} from "../registers/plain_schema";
-import {propertiesOf, propertyOf} from "../registers/properties";
 import {hasSteps, listFirstStates} from "../registers/rights";
-import {REMOVE_FILES, isShownAsPrivate, takesFiles} from "../registers/schema";
+import {REMOVE_FILES} from "../registers/arguments";
+import {partsOf, takesFiles, typeOfRecord} from "../registers/served_types";
 import {
   type Verb,
   describeAction,
@@ -21,7 +21,7 @@ import {functions, mayCall, me, organisations} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {writeToday} from "../texts/format";
-import {type Samples, makeExample} from "./example_values";
+import {type Samples, makeExample, nameDomain} from "./example_values";
 
 type Values = Record<string, unknown>;
 export type Examples = {
@@ -53,17 +53,16 @@ async function findSamples(table: string): Promise<Samples> {
 }
 
 /** Returns the columns that an action takes, in the order of the table and without retired choices. */
-function listWritable(table: string, {params}: LedgerFunction): [string, Schema][] {
+function listWritable(table: string, called: LedgerFunction): [string, RegisterType][] {
   const {order} = describeCollection(table);
-  return [...propertiesOf(propertyOf(params, "record"))]
+  return [...partsOf(typeOfRecord(called))]
     .filter(
-      ([name, schema]) => name !== REMOVE_FILES && !isReplaced(table, name) && !takesFiles(schema),
+      ([name, type]) => name !== REMOVE_FILES && !isReplaced(table, name) && !takesFiles(type),
     )
     .toSorted(([a], [b]) => order.indexOf(a) - order.indexOf(b))
-    .map(([name, declared]) => {
-      const schema = plainSchema(declared);
-      const choices = schema.enum?.filter((one) => !isRetiredChoice(table, name, one));
-      return [name, Object.assign({}, schema, {enum: choices})];
+    .map(([name, type]) => {
+      const choices = type.choices?.filter((one) => !isRetiredChoice(table, name, one));
+      return [name, Object.assign({}, type, {choices})];
     });
 }
 
@@ -72,19 +71,17 @@ const makeReason = (called: LedgerFunction, name: string): Values =>
 
 function makeRecord(table: string, create: LedgerFunction, samples: Samples): Values {
   const {key} = describeCollection(table);
-  const {required = []} = propertyOf(create.params, "record");
-  const isShown = ([name, {format}]: [string, Schema]): boolean =>
-    required.includes(name) || (!isGivenNumber(table, name) && !samples.existing.has(format!));
+  const {required = []} = typeOfRecord(create);
+  const isShown = ([name, type]: [string, RegisterType]): boolean =>
+    required.includes(name) ||
+    (!isGivenNumber(table, name) && !samples.existing.has(nameDomain(type)));
   return Object.fromEntries(
     listWritable(table, create)
       .filter(isShown)
-      .map(([name, schema]) => [
+      .map(([name, type]) => [
         name,
         listFirstStates(table).get(name) ??
-          makeExample(
-            schema,
-            key.includes(name) ? {...samples, number: Date.now() % 1e6} : samples,
-          ),
+          makeExample(type, key.includes(name) ? {...samples, number: Date.now() % 1e6} : samples),
       ]),
   );
 }
@@ -94,11 +91,10 @@ async function borrowPublicValues(table: string, create: LedgerFunction): Promis
   const {columns} = describeCollection(table);
   const stored = (await client.list(table, {limit: 1})).records.at(0)?.value;
   const distinct = columns.filter(({key, unique}) => key || unique).map(({name}) => name);
-  const record = propertyOf(create.params, "record");
   return Object.fromEntries(
     listWritable(table, create)
       .filter(([name]) => stored && !distinct.includes(name) && !hasSteps(table, name))
-      .filter(([name]) => !isShownAsPrivate(propertyOf(record, name)))
+      .filter(([, type]) => !type.private)
       .map(([name]) => [name, memberOf(stored, name)]),
   );
 }
@@ -145,9 +141,9 @@ function makeChange(table: string, samples: Samples): Values | undefined {
   const others = {...samples, text: `${samples.text}-2`, number: 2};
   const [best] = listWritable(table, update)
     .filter(([name]) => !fixed.includes(name) && !hasSteps(table, name))
-    .map(([name, schema]) => {
-      const value = schema.enum?.at(-1) ?? makeExample(schema, others);
-      const differs = JSON.stringify(value) !== JSON.stringify(makeExample(schema, samples));
+    .map(([name, type]) => {
+      const value = type.choices?.at(-1) ?? makeExample(type, others);
+      const differs = JSON.stringify(value) !== JSON.stringify(makeExample(type, samples));
       const rank = Number(differs) - 2 * Number(checked.includes(name));
       return {name, value, rank};
     })

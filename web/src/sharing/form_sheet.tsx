@@ -4,7 +4,7 @@ import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {type ChangeBasis, ChangeSheet} from "../designer/change_sheet";
 import {showWithSource} from "../designer/column_sheets";
-import {type TypedColumn, listColumns} from "../designer/columns";
+import {listColumns} from "../designer/columns";
 import {
   ChoicesField as LinesField,
   type Option,
@@ -12,6 +12,7 @@ import {
   TextField,
 } from "../designer/controls";
 import {findColumn} from "../registers/columns";
+import type {Member} from "../registers/members";
 import {listWithPaths} from "../registers/paths";
 import {memberOf} from "../state/descriptions";
 import {t} from "../texts";
@@ -24,7 +25,7 @@ import {OfferSheet, OfferedColumns, showOfferSheet} from "./offer_sheet";
 const findReference = (path: string): string => path.split(".").slice(0, -1).join(".");
 
 /** Those behind a reference have names such as `holder.name`. */
-const listAskable = (collection: string): TypedColumn[] =>
+const listAskable = (collection: string): Member[] =>
   listWithPaths(collection, listColumns).filter(
     ({scope, path}) => findColumn(scope.name, path[0])?.askable,
   );
@@ -36,7 +37,7 @@ function AskedColumns({collection, value, onChange}: ColumnsProps): JSX.Element 
   const words = t.outsideForms;
   const [reference, setReference] = useState(value.map(findReference).find(Boolean) ?? "");
   const askable = listAskable(collection);
-  const listBehind = (one: string): TypedColumn[] =>
+  const listBehind = (one: string): Member[] =>
     askable.filter(({name}) => findReference(name) === one);
   const references = listColumns(collection).filter(({name}) => listBehind(name).length > 0);
   function follow(next: string): void {

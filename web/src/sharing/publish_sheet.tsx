@@ -5,7 +5,7 @@ import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {type ChangeBasis, ChangeSheet} from "../designer/change_sheet";
 import {showWithSource} from "../designer/column_sheets";
-import {type TypedColumn, listColumns} from "../designer/columns";
+import {listColumns} from "../designer/columns";
 import {Conditions} from "../designer/conditions";
 import {type Option, SelectField, TextField, Tick} from "../designer/controls";
 import {isCompleteEdit} from "../designer/edit_forms";
@@ -13,7 +13,9 @@ import {type ViewProposal, convertView} from "../designer/propose_view";
 import type {Edit} from "../designer/requests";
 import {isReplaced} from "../registers/columns";
 import {readsOtherRecords} from "../registers/derived";
+import type {Member} from "../registers/members";
 import {listWithPaths} from "../registers/paths";
+import {isSimple} from "../registers/served_types";
 import {savedViews} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en/sharing";
@@ -29,17 +31,19 @@ type Start = Omit<ViewProposal, "name" | "group"> & {hasSearch?: boolean};
 const listViews = (table: string): RegisterView[] =>
   savedViews.value.filter((view) => view.table === table);
 
-const listPublishable = (table: string): TypedColumn[] =>
-  listColumns(table).filter(
-    ({name, kind}) =>
-      kind && kind !== "wallet" && !readsOtherRecords(table, name) && !isReplaced(table, name),
-  );
+const listPublishable = (table: string): Member[] =>
+  listColumns(table)
+    .filter(isSimple)
+    .filter(
+      ({name, kind}) =>
+        kind !== "wallet" && !readsOtherRecords(table, name) && !isReplaced(table, name),
+    );
 
 /** Behind a reference, only stored columns can be published. */
-const listWithReferenced = (table: string): TypedColumn[] =>
+const listWithReferenced = (table: string): Member[] =>
   listWithPaths(table, listPublishable)
     .filter(({name, isDerived}) => !isDerived || !name.includes("."))
-    .concat(listColumns(table).filter(({name, kind}) => !kind && isPictureColumn(table, name)));
+    .concat(listColumns(table).filter(({name}) => isPictureColumn(table, name)));
 
 /** A private column is published only if the user ticks it. */
 function proposeColumns({collection, columns}: Start, view?: RegisterView): string[] {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The contracts as the node has parsed them, with their tables, actions and views.  The first
-// functions read JSON that has no fixed type, such as a record or a schema.
+// functions read JSON that has no fixed type, such as a record.
 import {computed, signal} from "@preact/signals";
 import type {Register, RegisterAction, RegisterSignOff, RegisterTable} from "jotchain/api";
 import {isObject} from "jotchain/encoding";

@@ -4,10 +4,10 @@
 // A row that needs a reason or a confirmation is held until the user asks for the dialog.  A dialog
 // that opened by itself would take the next code of a scanner as the reason, and its Enter as a yes.
 import {signal} from "@preact/signals";
-import {isSimple} from "../forms/cells";
 import {findCreate, findUpdate} from "../forms/revisions";
 import {CorrectSheet} from "../records/correct";
 import {isSame} from "../records/differences";
+import {isSimple} from "../registers/served_types";
 import {makeTitle} from "../registers/titles";
 import {memberOf} from "../state/descriptions";
 import {linkToList} from "../state/router";

@@ -5,6 +5,7 @@ import {isConcealed} from "../registers/concealed";
 import {isReadable} from "../registers/derived";
 import {type Member, isForPeople, isRevision, isSignOff} from "../registers/members";
 import {zoneOf} from "../registers/scope";
+import {isSimple} from "../registers/served_types";
 import {type Titles, readTitles, showValue} from "../registers/titles";
 import {readerOptions} from "../state/records";
 import {client} from "../state/session";
@@ -20,14 +21,11 @@ export type Grouping = {name: string; label: string; member: Member; period?: Pe
 /** `where` selects the rows of the group among those of the list's view and search. */
 export type Group = GroupTotals & {label: string; where: ListOptions["where"]};
 
-export const isDayOrTime = ({schema}: Member): boolean =>
-  schema.format === "date" || schema.format === "instant";
+export const isDayOrTime = ({kind}: Member): boolean => kind === "date" || kind === "time";
 
 /** Whether the node can compare the values of a member for this user. */
 export const isComparable = (member: Member): boolean =>
-  !member.isList &&
-  !!member.schema.type &&
-  member.schema.type !== "object" &&
+  isSimple(member) &&
   !isRevision(member) &&
   !isSignOff(member) &&
   isReadable(member) &&
@@ -80,7 +78,7 @@ export function labelGroup({member, period}: Grouping, value: unknown, titles?: 
 
 /** Returns the last day or second before a month or a year, and the first one after it. */
 function findBounds({member}: Grouping, value: string): object {
-  const isTime = member.schema.format === "instant";
+  const isTime = member.kind === "time";
   const [begin, end] = findMidnights(value).map(
     (day) => day.getTime() - (isTime ? findOffsetOn(day, zoneOf(member.scope.name)) * 60_000 : 0),
   );
@@ -106,10 +104,10 @@ function whereOfGroup({options: {where}}: ShownList, by: Grouping, value: unknow
 }
 
 /** Choices have the order of the source, and names that of the alphabet. */
-function compareGroups({member: {schema, target, isOwner}}: Grouping, a: Group, b: Group): number {
+function compareGroups({member: {kind, choices, target}}: Grouping, a: Group, b: Group): number {
   if (a.value === null || b.value === null) return Number(a.value === null) || -1;
-  if (schema.enum) return schema.enum.indexOf(a.value) - schema.enum.indexOf(b.value);
-  const isNamed = target || isOwner || ["organisation", "wallet"].includes(schema.format ?? "");
+  if (choices) return choices.indexOf(String(a.value)) - choices.indexOf(String(b.value));
+  const isNamed = target || kind === "organisation" || kind === "wallet";
   return isNamed ? compareTexts(a.label, b.label) : 0;
 }
 
@@ -128,7 +126,7 @@ export async function readGroups(
     return {value, count, members};
   }
   const groups =
-    by.period && by.member.schema.format === "instant"
+    by.period && by.member.kind === "time"
       ? await regroupLocally(counted, findOffset(), {readAll, readOne}, zoneOf(list.collection))
       : counted;
   const titles = await readTitles(

@@ -136,7 +136,7 @@ function handleSpace(editing: Editing, event: KeyboardEvent, cell: Element): voi
       (rows) => sheet.toggleTicks(rows.map(({key}) => key)),
       reportFailure(sheet.list.title),
     );
-  } else if (sheet.member?.schema.type === "boolean" && editing.open()) {
+  } else if (sheet.member?.kind === "bool" && editing.open()) {
     const {text} = editing.editor.value!.cell.draft;
     text.value = String(text.value !== "true");
     editing.close();

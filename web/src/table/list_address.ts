@@ -54,13 +54,13 @@ function readItems(text: string): unknown[] {
   }
 }
 
-function readFilter({name: member, schema}: Member, query: URLSearchParams): Filter[] {
+function readFilter({name: member, declared: {kind}}: Member, query: URLSearchParams): Filter[] {
   const read = (condition: string): string | undefined =>
     query.get(`${condition}.${member}`) || undefined;
   const [from, to] = ["from", "to"]
     .map(read)
     .map((text) =>
-      (schema.type ?? "integer") === "integer" && /^-?\d+$/.test(text ?? "") ? Number(text) : text,
+      (kind === "int" || kind === "any") && /^-?\d+$/.test(text ?? "") ? Number(text) : text,
     );
   const oneOf = readItems(read("in") ?? "");
   if (read("empty")) return [{member, isEmpty: read("empty") === "true"}];

@@ -3,7 +3,7 @@
 import {isSealed} from "jotchain/disclosures";
 import type {Row} from "jotchain/types";
 import {sleep} from "jotchain/time";
-import {isSimple, makeCellDraft} from "../forms/cells";
+import {makeCellDraft} from "../forms/cells";
 import {describeNeed, explainFixedColumn} from "../forms/missing_rights";
 import {describeRefusal} from "../forms/refusals";
 import {findCreate, findUpdate} from "../forms/revisions";
@@ -12,8 +12,8 @@ import {findRefusal} from "../records/offers";
 import {isComputed, isGivenNumber} from "../registers/columns";
 import {showFormula} from "../registers/derived";
 import {type Member, isSignOff} from "../registers/members";
-import {propertiesOf, propertyOf} from "../registers/properties";
 import {listFirstStates, mayChange} from "../registers/rights";
+import {isSimple, partsOf, typeOfRecord} from "../registers/served_types";
 import {showValue} from "../registers/titles";
 import {describeCollection, hasDividedUpdate, memberOf} from "../state/descriptions";
 import {findFunction, me} from "../state/network";
@@ -53,7 +53,7 @@ export function explainColumn(collection: string, isNew: boolean, member?: Membe
   if (isSignOff(member)) return words.signOff;
   const first = isNew && listFirstStates(collection).get(name);
   if (first) return t.allowed.firstState(member.label, showValue(member, first));
-  const isTaken = propertiesOf(propertyOf(called.params, "record")).has(name);
+  const isTaken = partsOf(typeOfRecord(called)).has(name);
   return isTaken && !mayChange(collection, name)
     ? explainFixedColumn(collection, name)
     : words.byActions;

@@ -2,12 +2,13 @@
 // The line of a record, or of a new one, with the user's entries in its cells.
 import type {ComponentChildren as Children, VNode} from "preact";
 import {useLayoutEffect, useMemo, useRef} from "preact/hooks";
-import {CellInput, isSimple, makeCellDraft} from "../forms/cells";
+import {CellInput, makeCellDraft} from "../forms/cells";
 import type {Draft} from "../forms/draft";
 import {findCreate, findUpdate} from "../forms/revisions";
 import type {TableColumn, TitledRow} from "../records/columns";
 import {MemberValue} from "../records/member_value";
 import type {Member} from "../registers/members";
+import {isSimple} from "../registers/served_types";
 import {makeTitle, readTitles} from "../registers/titles";
 import {useQuery} from "../state/query";
 import {t} from "../texts";

@@ -30,7 +30,7 @@ export function chooseSummary({columns, options}: ShownList): TableColumn[] {
   const dates = readable.filter(({member}) => isDayOrTime(member!));
   const status =
     readable.find((one) => STATUS.test(one.title) && !dates.includes(one)) ??
-    readable.find(({member}) => member!.schema.enum);
+    readable.find(({member}) => member!.choices);
   const date = dates.find(({sort}) => sort === options.sort?.replace(/^-/, "")) ?? dates.at(0);
   return [status, date].filter((column) => column !== undefined);
 }
@@ -38,7 +38,7 @@ export function chooseSummary({columns, options}: ShownList): TableColumn[] {
 /** A choice speaks for itself. */
 function needsLabel(member: Member, row: TitledRow): boolean {
   const hasValue = member.isDerived || memberOf(row.value, member.name) !== undefined;
-  return isDayOrTime(member) || (isMain(member) && !member.schema.enum && hasValue);
+  return isDayOrTime(member) || (isMain(member) && !member.choices && hasValue);
 }
 
 type Props = {collection: string; row: TitledRow; columns: TableColumn[]};

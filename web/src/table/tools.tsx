@@ -161,12 +161,10 @@ export function GroupMenu({list, onChoose}: GroupProps): VNode | null {
   const all = listGroupings(list.members);
   // Nearly each record has its own key, day, amount or long text.
   const offered = all.filter(
-    ({period, member: {name, schema, type}}) =>
+    ({period, member: {name, kind, type}}) =>
       period ||
-      schema.enum ||
-      schema.format?.startsWith("ref:") ||
-      (!key.includes(name) && (!type.cellClass || schema.type === "integer")) ||
-      ["organisation", "wallet"].includes(schema.format ?? ""),
+      ["choice", "ref", "organisation", "wallet"].includes(kind) ||
+      (!key.includes(name) && (!type.cellClass || kind === "int")),
   );
   const chosen = all.find(({name}) => name === list.group);
   return !offered.length ? null : (

@@ -18,7 +18,7 @@ import {planRecreation, planRestore} from "../records/restore";
 import {stepsOf} from "../records/steps";
 import type {Direction, Reversal, Step, Write} from "../records/undo_stacks";
 import {listMembers} from "../registers/members";
-import {isEmptyList} from "../registers/schema";
+import {isEmptyList} from "../registers/arguments";
 import {readTitles} from "../registers/titles";
 import {memberOf} from "../state/descriptions";
 import {VALUES_ONLY, readRecords} from "../state/records";

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {RegisterColumn} from "jotchain/api";
-import {readDecimalRange} from "jotchain/formats";
-import {plainSchema} from "../registers/plain_schema";
 
 /** A range that ends here or below is a scale, such as that of grades or percentages. */
 const SCALE_MAX = 100;
@@ -9,11 +7,7 @@ const SCALE_MAX = 100;
 const RATIO = /\b(average|min|max)\([^,()]*\bby\b|\/\s*[^\d\s]/;
 
 /** Whether a list adds a column up unless the user chooses otherwise.  A whole number can be a year. */
-export function hasUsualSum({
-  schema,
-  formula,
-}: Pick<RegisterColumn, "schema" | "formula">): boolean {
-  const plain = plainSchema(Object(schema));
-  const isScale = Number(readDecimalRange(plain)?.[1]) <= SCALE_MAX;
-  return plain.type !== "integer" && !isScale && !RATIO.test(formula);
+export function hasUsualSum({type, formula}: Pick<RegisterColumn, "type" | "formula">): boolean {
+  const isScale = Number(type?.range?.[1]) <= SCALE_MAX;
+  return type?.kind !== "int" && !isScale && !RATIO.test(formula);
 }

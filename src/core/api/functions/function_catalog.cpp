@@ -8,6 +8,7 @@
 #include "api/json_response.hpp"
 #include "lang/documentation.hpp"
 #include "registers/examples.hpp"
+#include "registers/types/type_json.hpp"
 
 namespace api {
 
@@ -92,6 +93,7 @@ const FunctionCatalog::Entry* FunctionCatalog::find(const chain::ValidBlock& tip
         function->erase("source");
     }
     add_documentation(*function, found);
+    function->set("parameters", registers::write_type(*function->find("params")));
     if (auto opened = find_opened_arguments(*function->find("params"),
                                             read_earlier_versions(tip.state, name, version)))
         function->set("opened", std::move(*opened));

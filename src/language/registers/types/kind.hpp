@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <string_view>
+#include <vector>
 
 #include "base/json.hpp"
 
@@ -15,6 +16,7 @@ struct Type;
 
 namespace registers {
 
+struct TextPattern;
 struct ValueType;
 
 enum class Kind : std::uint8_t {
@@ -39,9 +41,16 @@ enum class Kind : std::uint8_t {
 };
 inline constexpr std::size_t kKindCount = 18;
 
-/// These two use the names of the API, such as `int`.  A list, an object and `any` have none.
+/// These two use the names of the API, such as `int`.  No edit can name a list, an object or `any`.
 std::optional<Kind> parse_kind(std::string_view name);
 std::string_view name_kind(Kind kind);
+
+/// Returns the kinds that an edit can name.
+std::vector<Kind> list_kinds();
+/// Whether a column of texts can be converted to this kind.
+bool is_read_from_texts(Kind kind);
+/// Returns null if no kind of this name has a pattern.
+const TextPattern* find_pattern(std::string_view name);
 
 /// Several kinds can have the same values: those of a choice and of a reference are texts.
 const ValueType& value_type_of(Kind kind);
@@ -50,5 +59,8 @@ const ValueType& value_type_of(Kind kind);
 /// a computed member has the kind of its result.  A private value is a `list`, as it is stored.
 Kind read_kind(const base::Json& schema);
 Kind kind_of(const lang::Type& type);
+
+/// Unlike `read_kind`, it also tells texts apart, and finds a file.
+Kind read_declared_kind(const base::Json& schema);
 
 }  // namespace registers

@@ -14,7 +14,8 @@ namespace {
 using FormatKind = contract::Format::Kind;
 
 std::string describe_text(const Json& schema) {
-    if (read_column_type(schema).is_email) return "an e-mail address, such as ada@example.org";
+    if (const auto* pattern = read_column_type(schema).pattern)
+        return std::string{pattern->noun} + ", such as " + pattern->example;
     auto text = "text" + describe_size(schema, "Length", "character");
     const auto format = contract::Format::of_schema(schema);
     if (!format) return text;
@@ -24,7 +25,7 @@ std::string describe_text(const Json& schema) {
 }
 
 std::string write_text_source(const Json& schema) {
-    if (read_column_type(schema).is_email) return "email";
+    if (const auto* pattern = read_column_type(schema).pattern) return pattern->name;
     if (const auto target = read_column_type(schema).target; !target.empty())
         return "ref " + target;
     const auto format = loose::text_or_empty(schema, "format");
@@ -33,7 +34,7 @@ std::string write_text_source(const Json& schema) {
 
 /// It is too short for a schema that demands a very long text.
 Json make_text_example(const Json& schema) {
-    if (read_column_type(schema).is_email) return "ada@example.org";
+    if (const auto* pattern = read_column_type(schema).pattern) return pattern->example;
     constexpr std::int64_t kLengthMax = 1 << 16;
     std::string text = "text";
     const auto [low, high] = read_limits(schema);

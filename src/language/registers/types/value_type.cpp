@@ -37,7 +37,7 @@ ColumnType read_column_type(const Json& schema) {
     if (type.is(kDecimalType)) type.decimals = format.value().decimals;
     if (type.is(kTextType)) type.choices = loose::list_texts(schema, "enum");
     if (type.is(kTextType) && format) type.target = format->collection;
-    type.is_email = type.is(kTextType) && loose::text_or_empty(schema, "title") == "email";
+    if (type.is(kTextType)) type.pattern = find_pattern(loose::text_or_empty(schema, "title"));
     if (type.is(kListType))
         type.target = read_column_type(loose::member_or_null(schema, "items")).target;
     return type;

@@ -69,6 +69,18 @@ extern const ValueType kOrganisationType;
 extern const ValueType kTextType;  // also a key, a reference or a choice
 extern const ValueType kWalletType;
 
+/// A kind of text that the consensus rules do not know, so clients check it.
+struct TextPattern {
+    const char* name;  // in a source, as the `title` of its schema, and as the input mode of HTML
+    const char* noun;
+    const char* example;
+    bool (*matches)(std::string_view text);
+    /// Whether a text that matches is refused as a new value.
+    bool (*is_mistyped)(std::string_view text);
+};
+
+extern const TextPattern kEmailPattern;
+
 /// For a private member, this is the type of its plain value.
 struct ColumnType {
     const ValueType* kind = &kAnyType;
@@ -76,7 +88,7 @@ struct ColumnType {
     bool is_private = false;
     std::vector<std::string> choices = {};  // of a text; empty: any text
     std::string target = {};                // the collection to which it or its items refer
-    bool is_email = false;                  // a text that must be an e-mail address
+    const TextPattern* pattern = nullptr;   // of a text; null: any text
 
     [[nodiscard]] bool is(const ValueType& type) const { return kind == &type; }
     bool operator==(const ColumnType&) const = default;

@@ -51,7 +51,8 @@ TEST(Kind, has_a_row_and_is_found_by_its_name) {
     for (std::size_t index = 0; index < kKindCount; ++index) {
         const auto kind = static_cast<Kind>(index);
         const auto name = name_kind(kind);
-        EXPECT_EQ(parse_kind(name), name.empty() ? std::nullopt : std::optional{kind}) << index;
+        const bool is_listed = std::ranges::count(list_kinds(), kind) == 1;
+        EXPECT_EQ(parse_kind(name), is_listed ? std::optional{kind} : std::nullopt) << index;
     }
     EXPECT_EQ(parse_kind("list"), std::nullopt);
 }

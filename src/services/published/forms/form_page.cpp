@@ -16,7 +16,7 @@ namespace {
 
 /// A browser would empty a field for dates that has a wrong one.  Its field for numbers would
 /// follow the language of the device, and the numeric keyboard of a phone can lack the minus sign.
-std::string_view write_input_type(const Field& field, const std::string& answer) {
+std::string write_input_type(const Field& field, const std::string& answer) {
     const bool has_sign = registers::read_limits(field.schema.document()).first < 0;
     if (field.control == Control::date && (answer.empty() || contract::parse_date(answer)))
         return R"( type="date" min="1000-01-01" max="9999-12-31")";
@@ -25,7 +25,8 @@ std::string_view write_input_type(const Field& field, const std::string& answer)
         return R"( type="datetime-local" min="1000-01-01T00:00")";
     if (field.control == Control::integer && !has_sign) return R"( inputmode="numeric")";
     if (field.control == Control::decimal && !has_sign) return R"( inputmode="decimal")";
-    if (field.type.is_email) return R"( inputmode="email" autocomplete="email")";
+    if (field.type.pattern != nullptr)
+        return fmt::format(R"( inputmode="{0}" autocomplete="{0}")", field.type.pattern->name);
     return R"( dir="auto")";
 }
 

@@ -51,7 +51,9 @@ std::string advise(const Field& field, const std::string& answer, registers::Mis
                    const FormWords& words) {
     if (mistake == registers::Mistake::early_year) return std::string{words.early_year};
     if (mistake == registers::Mistake::skipped_time) return std::string{words.skipped_time};
-    if (mistake == registers::Mistake::no_email_address) return std::string{words.bad_email};
+    if (mistake == registers::Mistake::not_of_pattern &&
+        field.type.pattern == &registers::kEmailPattern)
+        return std::string{words.bad_email};
     switch (field.control) {
         case Control::line:
         case Control::lines: return advise_length(field, answer, words);

@@ -5,10 +5,8 @@ import {listEndTables} from "../../certificates/status";
 import {nameMember, sortedMembers} from "../../members/common";
 import {listMembers} from "../../registers/members";
 import {findPathEnd} from "../../registers/paths";
-import {propertyOf} from "../../registers/properties";
-import {takesFiles} from "../../registers/schema";
 import {findCertificateKind} from "../../state/certificates";
-import {describeCollection, hasPrivate} from "../../state/descriptions";
+import {hasPrivate} from "../../state/descriptions";
 import {status, welcome} from "../../state/network";
 import {t} from "../../texts";
 import {formatList, labelOf} from "../../texts/format";
@@ -34,10 +32,7 @@ export function Needs({edit}: {edit: Edit}): JSX.Element {
   );
   const openFiles = listUsedTables(edit)
     .flatMap((table) => listMembers(table))
-    .filter(
-      ({scope, name, isPrivate}) =>
-        !isPrivate && takesFiles(propertyOf(describeCollection(scope.name).schema, name)),
-    );
+    .filter(({declared, isPrivate}) => !isPrivate && declared.kind === "file");
   return (
     <section>
       <details>

@@ -8,7 +8,7 @@ import {readTableRights} from "../../members/table_rights";
 import {reportFailure} from "../../records/failure";
 import {describePermanence} from "../../registers/audience";
 import {isReplaced} from "../../registers/columns";
-import {isSignOff} from "../../registers/members";
+import {type Member, isSignOff} from "../../registers/members";
 import {listWithPaths} from "../../registers/paths";
 import {findCertificateKind} from "../../state/certificates";
 import {singularOf} from "../../state/labels";
@@ -18,7 +18,7 @@ import {Button, Note} from "../../ui/basics";
 import {followIssuers} from "../access";
 import {type ChangeBasis, ChangeSheet} from "../change_sheet";
 import {showWithSource} from "../column_sheets";
-import {type TypedColumn, listColumns} from "../columns";
+import {listColumns} from "../columns";
 import {Conditions, isCompleteCondition} from "../conditions";
 import {type Option, SelectField, TextField, Tick} from "../controls";
 import type {EditProps} from "../edit_forms";
@@ -27,10 +27,10 @@ import type {Edit} from "../requests";
 import {Needs, listPrivateTables} from "./needs";
 
 /** A proof has only stored values. */
-const listStored = (table: string): TypedColumn[] =>
+const listStored = (table: string): Member[] =>
   listColumns(table).filter(({name, isDerived}) => !isDerived && !isReplaced(table, name));
 
-const listDates = (table: string): TypedColumn[] =>
+const listDates = (table: string): Member[] =>
   listColumns(table).filter(({name, kind}) => kind === "date" && !isReplaced(table, name));
 
 /**

@@ -4,21 +4,22 @@
 //
 // The user's corrections can be private, so only this object has them until they are saved.
 import {signal} from "@preact/signals";
-import type {LedgerFunction, Schema} from "jotchain/types";
+import type {RegisterColumn, RegisterType} from "jotchain/api";
+import type {LedgerFunction} from "jotchain/types";
 import {poll} from "../../bulk/sender";
 import {revisionOf} from "../../forms/revisions";
 import {Job} from "../../import/job";
 import {isChange} from "../../import/row";
 import {Source} from "../../import/source";
 import {findColumn} from "../../registers/columns";
-import {plainSchema} from "../../registers/plain_schema";
-import {propertiesOf, propertyOf} from "../../registers/properties";
+import type {Member} from "../../registers/members";
+import {partsOf, typeOfRecord} from "../../registers/served_types";
 import {waitUntil} from "../../state/wait_until";
 import {describeCollection, memberOf} from "../../state/descriptions";
 import {t} from "../../texts";
 import {writeCell} from "../../ui/download";
 import {type Findings, findMisfits} from "../cell_findings";
-import {type TypedColumn, isFileColumn, isNumeric} from "../columns";
+import {isNumeric} from "../columns";
 import {type Cell, type Survey, surveyRecords} from "./conversion_survey";
 import {convertFiles} from "./file_conversion";
 import {findAction} from "../record_calls";
@@ -30,7 +31,7 @@ const FIRST_ROW = 2;
 
 export type CheckedTexts = Findings & Partial<SeriesFindings> & {texts: Set<string>};
 /** What the new member demands. */
-export type Demands = {schema: Schema; isRequired: boolean; isUnique: boolean};
+export type Demands = {next: RegisterColumn; isRequired: boolean};
 
 export class Conversion {
   /** The user's texts, by the keys of their records. */
@@ -47,7 +48,7 @@ export class Conversion {
   /** `column` is the old member. */
   constructor(
     readonly collection: string,
-    readonly column: TypedColumn,
+    readonly column: Member,
   ) {
     if (isNumeric(column)) this.spellings.value = {decimal_mark: "point"};
   }
@@ -78,22 +79,21 @@ export class Conversion {
 
   async check(
     cells: Cell[],
-    {schema: next, isRequired, isUnique}: Demands,
+    {next, isRequired}: Demands,
     stop: AbortSignal,
   ): Promise<CheckedTexts> {
-    const {name, label} = this.column;
-    const schema = plainSchema(next);
-    const old = plainSchema(propertyOf(describeCollection(this.collection).schema, name));
+    const {name, label, kind, declared} = this.column;
+    const spell = (type?: RegisterType): string => JSON.stringify({...type, private: undefined});
     const texts = [...new Set(cells.map((cell) => this.textOf(cell)))];
     const filled = texts.filter((text) => text.trim());
-    const keepsType = isFileColumn(this.column) || JSON.stringify(old) === JSON.stringify(schema);
+    const keepsType = kind === "file" || spell(declared) === spell(next.type);
     const findings: Findings =
       keepsType || filled.length === 0
         ? {questions: [], remarks: new Map(), offers: []}
         : await findMisfits({
             member: name,
             label,
-            schema,
+            next,
             spellings: this.spellings.value,
             texts: filled.slice(0, IMPORTED_ROWS_MAX),
             signal: stop,
@@ -102,7 +102,7 @@ export class Conversion {
       findings.remarks.set(text, {text: t.designer.conversion.needsValue, isFault: true});
     return {
       ...findings,
-      ...(isUnique && (await this.findSeries(cells, stop))),
+      ...(next.unique && (await this.findSeries(cells, stop))),
       texts: new Set(texts),
     };
   }
@@ -110,7 +110,7 @@ export class Conversion {
   /** Converts what the user can.  Returns what is left. */
   async run({cells}: Survey, {keys}: Findings): Promise<Survey> {
     this.refusals.value = new Map();
-    if (!isFileColumn(this.column))
+    if (this.column.kind !== "file")
       return this.#awaitList(await this.#import(cells.slice(0, IMPORTED_ROWS_MAX), keys));
     const refusals = await convertFiles(this.column, cells, this.#controller.signal);
     this.refusals.value = refusals;
@@ -142,8 +142,7 @@ export class Conversion {
       [`record.${successor}`, (cell) => keys?.get(this.textOf(cell)) ?? this.textOf(cell)],
     ]);
     for (const part of key) fields.set(`record.${part}`, ({value}) => memberOf(value, part));
-    if (propertiesOf(propertyOf(update.params, "record")).has(name))
-      fields.set(`record.${name}`, () => "");
+    if (partsOf(typeOfRecord(update)).has(name)) fields.set(`record.${name}`, () => "");
     const paths = [...fields.keys()];
     const rows = [
       paths.map((_, index) => `column ${index + 1}`),

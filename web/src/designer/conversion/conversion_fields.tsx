@@ -3,11 +3,11 @@
 import type {JSX} from "preact";
 import {Examples} from "../../import/questions";
 import {describePermanence} from "../../registers/audience";
+import type {Member} from "../../registers/members";
 import {showValue} from "../../registers/titles";
 import {t} from "../../texts";
 import {formatNumber} from "../../texts/format";
 import {Note} from "../../ui/basics";
-import type {TypedColumn} from "../columns";
 import {TextField} from "../controls";
 import type {EditProps} from "../edit_forms";
 import type {SeriesFindings} from "../series";
@@ -46,13 +46,7 @@ export function NumberFields({
   );
 }
 
-export function PublicWarning({
-  column,
-  texts,
-}: {
-  column: TypedColumn;
-  texts: string[];
-}): JSX.Element {
+export function PublicWarning({column, texts}: {column: Member; texts: string[]}): JSX.Element {
   const words = t.designer.conversion;
   const samples = [...new Set(texts)]
     .slice(0, SAMPLES_MAX)

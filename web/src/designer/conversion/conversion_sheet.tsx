@@ -10,7 +10,7 @@ import {describeFailure} from "../../import/remarks";
 import {isChange, isUnsaved} from "../../import/row";
 import {mayAdminister, showOrganisation} from "../../members/common";
 import {findColumn, isReplaced, isRequiredByCheck, listReplaced} from "../../registers/columns";
-import {propertyOf} from "../../registers/properties";
+import type {Member} from "../../registers/members";
 import {describeCollection, findContract} from "../../state/descriptions";
 import {useQuery} from "../../state/query";
 import {useLeaveWarning} from "../../state/router";
@@ -22,7 +22,7 @@ import {Loaded} from "../../widgets/loaded";
 import {Sheet} from "../../widgets/sheet";
 import type {Roles} from "../access";
 import {Approval, OwnGrants, useOpenChange} from "../approval";
-import {type TypedColumn, hasProtocol3, listColumns} from "../columns";
+import {hasProtocol3, listColumns} from "../columns";
 import {Conversion} from "./conversion";
 import {ConversionNote} from "./conversion_note";
 import {ConversionStart, type Preset} from "./conversion_start";
@@ -74,12 +74,10 @@ type WorkProps = {
 };
 
 function Work({conversion, survey, mayFinish, onRun}: WorkProps): JSX.Element {
-  const {schema} = describeCollection(conversion.collection);
   const successor = findColumn(conversion.collection, conversion.column.name)?.successor ?? "";
   const check = useCheck(conversion, survey, {
-    schema: propertyOf(schema, successor),
+    next: findColumn(conversion.collection, successor)!,
     isRequired: isRequiredByCheck(conversion.collection, successor),
-    isUnique: !!findColumn(conversion.collection, successor)?.unique,
   });
   function start(): void {
     if (check.isReady) onRun(() => conversion.run(survey, check.data!));
@@ -195,7 +193,7 @@ function Change({contract, conversion, preset}: ChangeProps): JSX.Element {
   );
 }
 
-type Props = {column: TypedColumn; preset?: Preset; onDone?: () => unknown};
+type Props = {column: Member; preset?: Preset; onDone?: () => unknown};
 
 export function ConversionSheet({column, preset, onDone}: Props): JSX.Element {
   const {name, contract, removed} = describeCollection(column.scope.name);

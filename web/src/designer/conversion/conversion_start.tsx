@@ -4,7 +4,8 @@ import type {Register} from "jotchain/api";
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {describePermanence} from "../../registers/audience";
-import {propertyOf} from "../../registers/properties";
+import type {Member} from "../../registers/members";
+import {nameType} from "../../registers/type_names";
 import {type Description, describeCollection, findTable} from "../../state/descriptions";
 import {useQuery} from "../../state/query";
 import {useLeaveWarning} from "../../state/router";
@@ -15,7 +16,7 @@ import {cleanText, compareTexts} from "../../texts/unicode";
 import {Note} from "../../ui/basics";
 import {Loaded} from "../../widgets/loaded";
 import {Access, type Roles, type Ticks, planGrants, listNewReadingRoles} from "../access";
-import {OWN_TYPE, type TypedColumn, isFileColumn, listNextTypes, nameType} from "../columns";
+import {OWN_TYPE, listOfferedTypes} from "../columns";
 import {ChoicesField, DecimalsField, type Option, SelectField, Tick} from "../controls";
 import type {Conversion} from "./conversion";
 import {NumberFields, PublicWarning} from "./conversion_fields";
@@ -53,14 +54,14 @@ function proposeChoices(texts: string[]): string[] {
     .toSorted(compareTexts);
 }
 
-const presentType = (column: TypedColumn): string => (isFileColumn(column) ? "file" : column.kind);
+const decimalsOf = ({declared}: Member): number => declared.decimals ?? 0;
 
 function startEdit({collection, column}: Conversion, chosen: string, {texts}: Survey): Edit {
   // A preset names the type itself.
   const keepsType = chosen === OWN_TYPE || (chosen === column.kind && chosen !== "decimal");
-  const [type, target] = (keepsType ? presentType(column) : chosen).split(":");
+  const [type, target] = (keepsType ? column.kind : chosen).split(":");
   const words = t.designer.conversion;
-  const decimals = keepsType ? column.decimals : Math.max(column.decimals + 1, 2);
+  const decimals = keepsType ? decimalsOf(column) : Math.max(decimalsOf(column) + 1, 2);
   return {
     verb: "convert",
     collection,
@@ -77,7 +78,7 @@ function startEdit({collection, column}: Conversion, chosen: string, {texts}: Su
 
 function listConsequences(
   collection: Description,
-  column: TypedColumn,
+  column: Member,
   edit: Edit,
   survey: Survey,
   successor: string,
@@ -111,14 +112,11 @@ function Plan({contract, conversion, survey, onSent, first}: Props & {first: Edi
   );
   const drafted = findTable(answer.data?.parsed, collection.name);
   const successor = findColumnIn(drafted, column.name)?.successor ?? "";
+  const next = findColumnIn(drafted, successor);
   const check = useCheck(
     conversion,
     survey,
-    drafted && {
-      schema: propertyOf(drafted.schema, successor),
-      isRequired: isRequiredColumn(collection.name, column.name),
-      isUnique: !!findColumnIn(drafted, successor)?.unique,
-    },
+    next && {next, isRequired: isRequiredColumn(collection.name, column.name)},
   );
   const refusals = useRefusals(collection.name, survey);
   const canSaveAll = !refusals.isLoading && refusals.data?.length === 0 && survey.locked === 0;
@@ -149,14 +147,14 @@ function Plan({contract, conversion, survey, onSent, first}: Props & {first: Edi
   }
   const change = (part: Partial<Edit>): void => setEdit({...edit, ...part});
   const words = t.designer.conversion;
-  const keepsType = edit.type === presentType(column) && (edit.decimals ?? 0) === column.decimals;
+  const keepsType = edit.type === column.kind && (edit.decimals ?? 0) === decimalsOf(column);
   return (
     <>
       <section>
         {edit.type === "decimal" && !keepsType && (
           <DecimalsField
             value={edit.decimals}
-            min={column.decimals + 1}
+            min={decimalsOf(column) + 1}
             onChange={(decimals) => change({decimals})}
           />
         )}
@@ -231,14 +229,15 @@ export function ConversionStart(props: Props): JSX.Element {
   if (preset)
     return <Plan {...props} first={{...startEdit(conversion, preset.type, survey), ...preset}} />;
   const words = t.designer.conversion;
-  const present = nameType(presentType(column));
+  const present = nameType(column.kind);
   const names = new Map([
     [OWN_TYPE, (column.isPrivate ? words.onlyPublic : words.onlyPrivate)(present)],
     ["number", words.number.name],
   ]);
-  const options = listNextTypes(describeCollection(conversion.collection), column).map(
-    (type): Option => [type, names.get(type) ?? nameType(type)],
-  );
+  const options = listOfferedTypes(column).map((type): Option => [
+    type,
+    names.get(type) ?? nameType(type),
+  ]);
   return (
     <>
       <SelectField

@@ -7,12 +7,12 @@ import {awaitRefusals, saveEach} from "../../bulk/save_each";
 import {FETCH_SECONDS} from "../../files/content";
 import {makeUpdate} from "../../forms/revisions";
 import {findColumn} from "../../registers/columns";
+import type {Member} from "../../registers/members";
 import {memberOf} from "../../state/descriptions";
 import {describeError} from "../../state/errors";
 import {linkToList} from "../../state/router";
 import {client} from "../../state/session";
 import {t} from "../../texts";
-import type {TypedColumn} from "../columns";
 import type {Cell} from "./conversion_survey";
 import {findAction} from "../record_calls";
 
@@ -20,7 +20,7 @@ import {findAction} from "../record_calls";
 const BATCH_FILES = 8;
 
 async function attachAgain(
-  {scope, name}: TypedColumn,
+  {scope, name}: Member,
   {value}: Cell,
   signal: AbortSignal,
 ): Promise<Action> {
@@ -41,7 +41,7 @@ async function attachAgain(
 /* oxlint-disable no-await-in-loop -- only one file at a time is in memory */
 /** `column` is the old member.  Returns by key why a record is not converted. */
 export async function convertFiles(
-  column: TypedColumn,
+  column: Member,
   cells: Cell[],
   signal: AbortSignal,
 ): Promise<Map<string, string>> {

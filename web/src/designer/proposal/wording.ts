@@ -2,9 +2,9 @@
 // Says in the user's words what the node proposes for a sheet.
 import {type NodeRemark, FileError, valuesOf} from "../../import/preview";
 import {describeFailure, describeRemark} from "../../import/remarks";
+import {nameType} from "../../registers/type_names";
 import {t} from "../../texts";
 import {formatNumber, labelOf} from "../../texts/format";
-import {nameType} from "../columns";
 import type {Column, RowNote, Sheet} from "../requests";
 
 export const nameColumn = (column: Column, index: number): string =>

@@ -9,15 +9,13 @@ import type {TableColumn} from "../columns";
 
 /** Returns the derived column that has the total, if the column gets bars. */
 export const findBarTotal = ({member}: TableColumn, reference: Member): string | undefined =>
-  member?.schema.type === "integer" && !member.isDerived ? findSumOf(member, reference) : undefined;
+  member?.kind === "int" && !member.isDerived ? findSumOf(member, reference) : undefined;
 
 /** The only main column of a list compares the rows, if it has whole numbers. */
 export function findComparedColumn(columns: TableColumn[]): TableColumn | undefined {
   const main = columns.filter(({member}) => member && isMain(member));
-  const {schema, isDerived, isPrivate} = main[0]?.member ?? {};
-  return main.length === 1 && schema?.type === "integer" && !isDerived && !isPrivate
-    ? main[0]
-    : undefined;
+  const {kind, isDerived, isPrivate} = main[0]?.member ?? {};
+  return main.length === 1 && kind === "int" && !isDerived && !isPrivate ? main[0] : undefined;
 }
 
 const readAmount = ({member}: TableColumn, {value}: Row<unknown>): number =>

@@ -3,7 +3,7 @@
 import type {CellStates, Collection} from "jotchain/types";
 import type {VNode} from "preact";
 import {type Member, isRevision, listMembers} from "../../registers/members";
-import {isAuthor} from "../../registers/schema";
+import {isAuthor} from "../../registers/arguments";
 import {scopeOfCollection} from "../../registers/scope";
 import {makeTitle} from "../../registers/titles";
 import {applyStates} from "../../state/cells";

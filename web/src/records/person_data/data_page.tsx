@@ -3,7 +3,7 @@
 import {findDigests} from "jotchain/disclosures";
 import type {Collection, RecordName} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {isEmptyList} from "../../registers/schema";
+import {isEmptyList} from "../../registers/arguments";
 import {makeTitle} from "../../registers/titles";
 import {isHiddenCollection} from "../../state/descriptions";
 import {mayCall, me, network} from "../../state/network";

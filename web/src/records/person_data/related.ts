@@ -6,7 +6,7 @@ import type {Action, Collection, LedgerFunction, Outcome, RecordName, Row} from 
 import {completeForDryRun} from "../../forms/reason";
 import {describeRefusal} from "../../forms/refusals";
 import {type Member, listMembers, listReferences} from "../../registers/members";
-import {findCollection} from "../../registers/schema";
+import {findCollection} from "../../registers/arguments";
 import {readTitles} from "../../registers/titles";
 import {certificateKinds, isOfCertificate} from "../../state/certificates";
 import {

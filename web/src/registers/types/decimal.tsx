@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Decimals as people write them.  The ledger has texts such as "1234.50".
-import {findRangeMismatch, readDecimalRange} from "jotchain/formats";
-import type {Schema} from "jotchain/types";
+import type {RegisterType} from "jotchain/api";
 import type {VNode} from "preact";
 import {t} from "../../texts";
 import "../../texts/en/register";
@@ -32,22 +31,23 @@ const Input = (props: InputProps): VNode => (
   <input {...makeAttributes(props)} inputMode="decimal" />
 );
 
-function describeDecimal(decimals: number, schema: Schema): string {
-  const range = readDecimalRange(schema);
-  return range
-    ? t.register.decimalInRange(decimals, formatDecimal(range[0]), formatDecimal(range[1]))
-    : t.register.decimal(decimals, formatDecimal(`12.${"5".padEnd(decimals, "0")}`));
-}
+const describeDecimal = ({decimals, range}: RegisterType): string =>
+  range
+    ? t.register.decimalInRange(decimals!, formatDecimal(range[0]), formatDecimal(range[1]))
+    : t.register.decimal(decimals!, formatDecimal(`12.${"5".padEnd(decimals!, "0")}`));
 
-export const makeDecimalType = (decimals: number, schema: Schema = {}): ValueType => ({
+const toUnits = (decimal: string): bigint => BigInt(decimal.replace(".", ""));
+
+const isWithin = ({range}: RegisterType, decimal: string): boolean =>
+  !range || (toUnits(range[0]) <= toUnits(decimal) && toUnits(decimal) <= toUnits(range[1]));
+
+export const makeDecimalType = (declared: RegisterType): ValueType => ({
   show: (stored) => formatDecimal(stored),
   edit: (stored) => formatDecimal(stored, false),
-  read: (text) => parseDecimal(text, decimals),
-  describeLimits: () => describeDecimal(decimals, schema),
+  read: (text) => parseDecimal(text, declared.decimals!),
+  describeLimits: () => describeDecimal(declared),
   findFault: (value, label, limits) =>
-    value === undefined || findRangeMismatch(schema, String(value))
-      ? t.forms.mustBe(label, limits)
-      : "",
+    typeof value === "string" && isWithin(declared, value) ? "" : t.forms.mustBe(label, limits),
   Input,
   condition: "range",
   cellClass: "number",

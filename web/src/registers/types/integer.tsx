@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import type {Schema} from "jotchain/types";
+import type {RegisterType} from "jotchain/api";
 import type {VNode} from "preact";
 import {t} from "../../texts";
 import {
@@ -8,7 +8,6 @@ import {
   describeRange,
   isInRange,
   makeAttributes,
-  rangeOf,
 } from "./value_type";
 
 /** The keyboard for numbers of some phones has no minus. */
@@ -17,12 +16,12 @@ const Unsigned = (props: InputProps): VNode => (
   <input {...makeAttributes(props)} inputMode="numeric" />
 );
 
-export const makeIntegerType = (schema: Schema): ValueType => ({
+export const makeIntegerType = (declared: RegisterType): ValueType => ({
   read: (text) => (/^-?\d+$/.test(text) ? Number(text) : undefined),
-  describeLimits: () => t.forms.number(describeRange(...rangeOf(schema))),
+  describeLimits: () => t.forms.number(describeRange(declared.min, declared.max)),
   findFault: (value, label, limits) =>
-    isInRange(schema, Number(value)) ? "" : t.forms.mustBe(label, limits),
-  Input: (schema.minimum ?? -1) >= 0 ? Unsigned : Signed,
+    isInRange(declared, Number(value)) ? "" : t.forms.mustBe(label, limits),
+  Input: (declared.min ?? -1) >= 0 ? Unsigned : Signed,
   condition: "range",
   cellClass: "number",
 });

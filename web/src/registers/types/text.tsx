@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import type {Schema} from "jotchain/types";
+import type {RegisterType} from "jotchain/api";
 import type {VNode} from "preact";
 import {t} from "../../texts";
 import {
@@ -8,7 +8,6 @@ import {
   describeLength,
   findLengthFault,
   makeAttributes,
-  rangeOf,
 } from "./value_type";
 
 /** A field states its greatest length once its text has this share of it. */
@@ -20,15 +19,15 @@ const Line = (props: InputProps): VNode =>
   props.value.includes("\n") ? <Area {...props} /> : <input {...makeAttributes(props)} />;
 
 /** `mayBeLong` gives several lines to the field of a text that is not declared as `text`. */
-export function makeTextType(schema: Schema, mayBeLong: boolean): ValueType {
-  const isProse = schema.format === "text";
-  const [min = 0, max = Infinity] = rangeOf(schema);
+export function makeTextType(declared: RegisterType, mayBeLong: boolean): ValueType {
+  const isProse = declared.kind === "text";
+  const {min = 0, max = Infinity} = declared;
   return {
     isText: true,
     read: (text) => text,
-    describeLimits: () => describeLength(schema, t.forms.characters),
+    describeLimits: () => describeLength(declared, t.forms.characters),
     isFarFromLimits: (text) => min <= 1 && [...text].length < Math.floor(NEAR_LIMIT * max),
-    findFault: (value, label, limits) => findLengthFault(schema, value, label, limits),
+    findFault: (value, label, limits) => findLengthFault(declared, value, label, limits),
     Input: isProse || mayBeLong ? Area : Line,
     ...(isProse ? {cellClass: "prose"} : {condition: "oneOf"}),
   };

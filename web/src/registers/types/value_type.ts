@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the application knows about one type of simple value.  Choices, references, files, lists and
 // objects have a structure of their own, and are not such types.
-import type {Schema} from "jotchain/types";
+import type {RegisterType} from "jotchain/api";
 import type {ComponentType} from "preact";
 import {t} from "../../texts";
 import "../../texts/en/forms";
@@ -52,17 +52,9 @@ export const makeAttributes = ({control, value, onChange}: InputProps): object =
   onInput: (event: {currentTarget: {value: string}}) => onChange(event.currentTarget.value),
 });
 
-/** Returns the limits of a number, or of the length of a text or a list. */
-export const rangeOf = (schema: Schema): (number | undefined)[] =>
-  [
-    schema.minimum ?? schema.minLength ?? schema.minItems,
-    schema.maximum ?? schema.maxLength ?? schema.maxItems,
-  ].map((limit) => (Math.abs(limit ?? Infinity) < Number.MAX_SAFE_INTEGER ? limit : undefined));
-
-export function isInRange(schema: Schema, size: number): boolean {
-  const [min = -Infinity, max = Infinity] = rangeOf(schema);
-  return Number.isSafeInteger(size) && size >= min && size <= max;
-}
+/** `size` is a number, or the length of a text or a list. */
+export const isInRange = ({min = -Infinity, max = Infinity}: RegisterType, size: number): boolean =>
+  Number.isSafeInteger(size) && size >= min && size <= max;
 
 /** A limit of four digits may be a year. */
 const formatLimit = (limit: number): string =>
@@ -77,18 +69,17 @@ export function describeRange(min?: number, max?: number): string {
 }
 
 /** `count` adds the unit.  It goes without saying that a text or a list is not empty. */
-export function describeLength(schema: Schema, count: (range: string) => string): string {
-  const [min, max] = rangeOf(schema);
+export function describeLength({min, max}: RegisterType, count: (range: string) => string): string {
   const range = describeRange(min === max || (min ?? 0) > 1 ? min : undefined, max);
   return range && count(range);
 }
 
 export function findLengthFault(
-  schema: Schema,
+  declared: RegisterType,
   value: unknown,
   label: string,
   limits: string,
 ): string {
   const size = [...(value as Iterable<unknown>)].length;
-  return isInRange(schema, size) ? "" : t.forms.mustHave(label, limits, size);
+  return isInRange(declared, size) ? "" : t.forms.mustHave(label, limits, size);
 }

@@ -4,7 +4,7 @@
 // No journal is needed after an interruption.  A record has the hash of each file, and an update
 // names the revision that was compared, so the contract refuses a second one.
 import {toHex} from "jotchain/encoding";
-import {fileDetails, fileLimits, isFile} from "jotchain/file_values";
+import {fileDetails, isFile} from "jotchain/file_values";
 import {uploadFile} from "jotchain/files";
 import {READERS} from "jotchain/schema";
 import type {Action, LedgerFunction, StoredFile} from "jotchain/types";
@@ -13,9 +13,14 @@ import {describeUploadFailure, findMisfit} from "../../files/words";
 import {makeUpdate} from "../../forms/revisions";
 import type {TitledRecord} from "../../records/action_sheets";
 import {type Member, isRevision} from "../../registers/members";
-import {propertiesOf, propertyOf} from "../../registers/properties";
 import {mayChange} from "../../registers/rights";
-import {takesFiles} from "../../registers/schema";
+import {
+  fileLimitsOf,
+  isSimple,
+  takesFiles,
+  typeOfPart,
+  typeOfRecord,
+} from "../../registers/served_types";
 import {type Titles, showKey, showValue} from "../../registers/titles";
 import {describeCollection, memberOf, textsOf} from "../../state/descriptions";
 import {linkToList} from "../../state/router";
@@ -49,8 +54,7 @@ export type Target = {called: LedgerFunction; member: Member};
 export const listFileMembers = (called: LedgerFunction, members: Member[]): Member[] =>
   members.filter(
     ({name, scope}) =>
-      mayChange(scope.name, name) &&
-      takesFiles(propertiesOf(propertyOf(called.params, "record")).get(name) ?? {}),
+      mayChange(scope.name, name) && takesFiles(typeOfPart(typeOfRecord(called), name)),
   );
 
 export const listFiles = (record: unknown, {name}: Member): StoredFile[] =>
@@ -72,10 +76,7 @@ export function listMatchings(
   const {collection} = records[0];
   const key = members.filter(({name}) => describeCollection(collection).key.includes(name));
   const matchings = members
-    .filter(
-      (one) =>
-        !isRevision(one) && !one.isList && ["string", "integer"].includes(one.schema.type ?? ""),
-    )
+    .filter((one) => !isRevision(one) && isSimple(one) && one.kind !== "bool")
     .map((member) =>
       match(member.label, ({shown}) => {
         const value = memberOf(shown, member.name) ?? "";
@@ -112,8 +113,8 @@ async function compare(
       note: records.length ? t.folder.severalRecords : t.folder.noRecord,
     };
   const [record] = records;
-  const schema = propertyOf(propertyOf(called.params, "record"), member.name);
-  const misfit = findMisfit(file, fileLimits(schema.items ?? schema)!);
+  const type = typeOfPart(typeOfRecord(called), member.name);
+  const misfit = findMisfit(file, fileLimitsOf(type.items ?? type));
   if (misfit) return {file, record, kind: "missed", note: misfit};
   const stored = listFiles(record.shown, member);
   const similar = stored.filter(({size}) => size === file.size).map(fileDetails);

@@ -24,8 +24,8 @@ export function useClipboard(editing: Editing, scroller: RefObject<HTMLElement |
         event.type === "paste" &&
         line.kind === "new" &&
         !/[\t\n]/.test(text) &&
-        !member?.schema.enum &&
-        member?.schema.type !== "boolean";
+        !member?.choices &&
+        member?.kind !== "bool";
       if (isEntry) {
         const cells = readRange(text, event.clipboardData!.getData("text/html"));
         const [[entry]] = writeNumbers(cells, [member], findSign(t.locale, "decimal"));

@@ -9,7 +9,7 @@ import {membersOf} from "../../records/differences";
 import {reportFailure} from "../../records/failure";
 import {findHolder, findMark} from "../../registers/derived_values";
 import {type Member, isSignOff} from "../../registers/members";
-import {isEmptyList} from "../../registers/schema";
+import {isEmptyList} from "../../registers/arguments";
 import {labelChoice} from "../../registers/scope";
 import {showValue} from "../../registers/titles";
 import {memberOf, textOf} from "../../state/descriptions";
@@ -34,15 +34,12 @@ export function checkSize(rows: number, characters = 0): void {
 }
 
 /** The import takes a label only if it can mean nothing else. */
-function spellChoice({scope, path, schema}: Member, choice: string): string {
+function spellChoice({scope, path, choices}: Member, choice: string): string {
   const label = labelChoice(scope, path, choice);
-  const isAmbiguous = schema
-    .enum!.map(String)
-    .some(
-      (other) =>
-        other !== choice &&
-        [other, labelChoice(scope, path, other)].map(fold).includes(fold(label)),
-    );
+  const isAmbiguous = choices!.some(
+    (other) =>
+      other !== choice && [other, labelChoice(scope, path, other)].map(fold).includes(fold(label)),
+  );
   return isAmbiguous ? choice : label;
 }
 
@@ -56,8 +53,8 @@ function spell(member: Member, value: unknown): string {
   if (isSignOff(member)) return textOf(memberOf(value, "meaning"));
   if (typeof value === "object") return canonicalJson(value);
   if (typeof value !== "string" || member.isOwner) return showValue(member, value);
-  if (member.schema.enum) return spellChoice(member, value);
-  return member.schema.format === "date" ? value : (member.type.edit?.(value) ?? value);
+  if (member.choices) return spellChoice(member, value);
+  return member.kind === "date" ? value : (member.type.edit?.(value) ?? value);
 }
 
 export function copyCell(member: Member, record: unknown): CopiedCell {
@@ -66,7 +63,7 @@ export function copyCell(member: Member, record: unknown): CopiedCell {
   const isNumber = member.type.cellClass === "number" || typeof value === "number";
   if (isNumber && /^-?[\d.]+$/.test(stored) && stored.replace(/\D/g, "").length <= DIGITS_MAX)
     return {text, kind: "number", value: stored};
-  const isDate = member.schema.format === "date" && text === value && text >= FIRST_DAY;
+  const isDate = member.kind === "date" && text === value && text >= FIRST_DAY;
   return isDate ? {text, kind: "date", value: text} : {text, kind: "text"};
 }
 

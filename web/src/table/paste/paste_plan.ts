@@ -8,8 +8,8 @@ import {type Finding, asText, isChange} from "../../import/row";
 import {listGivenSignOffs} from "../../records/offers";
 import {isComputed, isReplaced, listFormulas} from "../../registers/columns";
 import type {Member} from "../../registers/members";
-import {propertyOf} from "../../registers/properties";
 import {listFirstStates, mayChange} from "../../registers/rights";
+import {typeOfRecord} from "../../registers/served_types";
 import {showValue} from "../../registers/titles";
 import {describeCollection} from "../../state/descriptions";
 import {t} from "../../texts";
@@ -99,7 +99,7 @@ export class PastePlan {
     const mayAdd = this.#lines.some(({texts, record}) => texts.size > 0 && !record);
     this.called = (mayAdd ? (create ?? update) : (update ?? create))!;
     // The preview gets a cell for each value that a new row lacks.
-    const required = this.called === create ? propertyOf(create.params, "record").required : [];
+    const required = this.called === create ? typeOfRecord(create).required : [];
     this.fields = listFields(this.called).filter(
       ({steps: [argument, name]}) =>
         argument === "record" &&

@@ -11,11 +11,8 @@ const CURRENCY = /[A-Z]{0,2}(?![¢￠])\p{Sc}/u;
 const NUMBER = /^[-−+(]?\d[\d.,'’\s]*\)?$/;
 
 /** Returns nothing unless the member is a number. */
-function countDecimals(member?: Member): number | undefined {
-  if (!member || member.isList || member.schema.enum) return undefined;
-  const {type, format} = member.schema;
-  return type === "integer" ? 0 : Number(/^decimal:(\d)/.exec(String(format))?.[1]) || undefined;
-}
+const countDecimals = (member?: Member): number | undefined =>
+  member?.kind === "int" ? 0 : member?.kind === "decimal" ? member.declared.decimals : undefined;
 
 function removeCurrency(text: string): string {
   const parts = text.split(CURRENCY).map((part) => part.trim());

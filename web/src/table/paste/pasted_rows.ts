@@ -37,8 +37,8 @@ export function fillSelection<C>(cells: C[][], {rowCount, columnCount}: GridRang
 
 /** It misses a key in a local spelling.  The importer still finds that record. */
 function writeKey(cells: Cell[]): string {
-  const parts = cells.map(([{schema}, text]) =>
-    schema.type === "integer" && /^\d{1,15}$/.test(text) ? Number(text) : cleanText(text),
+  const parts = cells.map(([{kind}, text]) =>
+    kind === "int" && /^\d{1,15}$/.test(text) ? Number(text) : cleanText(text),
   );
   return parts.length === 1 ? String(parts[0]) : JSON.stringify(parts);
 }

@@ -4,7 +4,7 @@ import type {Action, Row} from "jotchain/types";
 import {useState} from "preact/hooks";
 import {BulkProgress, Monitor} from "../../bulk/progress";
 import {saveInOrder} from "../../bulk/save_each";
-import {isEmptyList} from "../../registers/schema";
+import {isEmptyList} from "../../registers/arguments";
 import {save} from "../../state/changes";
 import {findKeys, findLookAlike} from "../../state/keys";
 import {listAllRecords} from "../../state/records";

@@ -10,7 +10,7 @@ import {saveEach} from "../../bulk/save_each";
 import type {Outcome} from "../../bulk/work";
 import {Draft as FieldDraft} from "../../forms/draft";
 import {watchOverwrites} from "../../records/overwrites";
-import {propertyOf} from "../../registers/properties";
+import {UNKNOWN_TYPE, typeOfPart} from "../../registers/served_types";
 import {findChange} from "../../state/change_list";
 import type {Description} from "../../state/changes";
 import {markOffline, notify, offlineSince} from "../../state/events";
@@ -27,10 +27,10 @@ const isSent = ({change}: Draft) => !!change && change.state.value !== "refused"
 const conflictsWith = (draft: Draft, grade?: Row<Grade>) =>
   !!grade && grade.height !== draft.seen?.height && grade.value.by !== walletId.value;
 
-/** Says why a text does not fit the schema of a grade, if that is so. */
+/** Says why a text does not fit the type of a grade, if that is so. */
 function findFault(text: string) {
-  const schema = propertyOf(findFunction("issue_grade")?.params, "grade");
-  const field = new FieldDraft(schema, cleanText(text), {name: "grade"});
+  const type = typeOfPart(findFunction("issue_grade")?.parameters ?? UNKNOWN_TYPE, "grade");
+  const field = new FieldDraft(type, cleanText(text), {name: "grade"});
   field.validate();
   return field.error.value;
 }
