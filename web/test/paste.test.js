@@ -10,7 +10,7 @@ import {
   writeRange,
 } from "../src/table/paste/range_text";
 
-const MEMBERS = [
+const COLUMNS = [
   {name: "id", kind: "string"},
   {name: "year", kind: "int"},
   {name: "note", kind: "string"},
@@ -21,9 +21,9 @@ const spell = ({name}, record) => String(record?.[name] ?? "");
 
 /** Pastes one row into the first column of the record `below`. */
 function paste(text, below, key = ["id"]) {
-  const cells = readRange(text)[0].map((cell, column) => [MEMBERS[column], cell.text]);
+  const cells = readRange(text)[0].map((cell, column) => [COLUMNS[column], cell.text]);
   const known = new Map([ANA, BO].map((row) => [row.key, row]));
-  const row = matchRow(cells, below, {key, members: MEMBERS, known, spell});
+  const row = matchRow(cells, below, {key, columns: COLUMNS, known, spell});
   return {...row, texts: Object.fromEntries(row.texts)};
 }
 
@@ -57,7 +57,7 @@ test("an empty cell clears a value, but not the key", () => {
 });
 
 test("a copied row pastes back without changes, also with a formula, quotes and two lines", () => {
-  const cells = MEMBERS.map((member) => ({kind: "text", text: spell(member, BO.value)}));
+  const cells = COLUMNS.map((column) => ({kind: "text", text: spell(column, BO.value)}));
   assert.deepEqual(paste(writeRange([cells]), BO), {record: BO, texts: {}});
 });
 

@@ -4,15 +4,15 @@ import {iterateRecords} from "jotchain/paging";
 import type {ListOptions, Row} from "jotchain/types";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
+import {ColumnFacts} from "../records/column_facts";
 import {addTitles, makeColumns} from "../records/columns";
 import {AsOfButton, findOffset, linkToDay, nameZone} from "../records/days";
-import {MemberFacts} from "../records/member_facts";
 import {Printout, readPrintedRows} from "../records/printout";
 import {ReadingNote} from "../records/reading_note";
 import {ExportButtons, PrintButton} from "../records/record_table";
 import {SignOffs} from "../records/sign_offs";
+import {type Column, listColumns} from "../registers/columns";
 import {withDerived} from "../registers/derived";
-import {type Member, listMembers} from "../registers/members";
 import {makeTitle, showKey} from "../registers/titles";
 import {formatDate} from "../registers/types/date";
 import {useQuery} from "../state/query";
@@ -31,10 +31,10 @@ const PAGE_SIZE = 50;
 
 type Subject = {day: string; collection: string; id?: string};
 /** `at` is the last block of the day, and `time` its last second. */
-type Found = Subject & {at: number; time: number; offset: number; members: Member[]};
+type Found = Subject & {at: number; time: number; offset: number; columns: Column[]};
 
 function Head({found, title}: {found: Found; title: string}): VNode {
-  const {day, collection, id, at, time, offset, members} = found;
+  const {day, collection, id, at, time, offset, columns} = found;
   const present = id === undefined ? linkToList(collection) : linkToRecord(collection, id);
   return (
     <>
@@ -51,7 +51,7 @@ function Head({found, title}: {found: Found; title: string}): VNode {
       >
         {time >= Date.now() / 1000 && t.audit.notOver}
       </Note>
-      {members.some(({isPrivate}) => isPrivate) && <ReadingNote collection={collection} />}
+      {columns.some(({isPrivate}) => isPrivate) && <ReadingNote collection={collection} />}
     </>
   );
 }
@@ -65,24 +65,24 @@ async function readFirstRows(collection: string, count: number, options: ListOpt
 }
 
 function EarlierList({found}: {found: Found}): VNode {
-  const {day, collection, at, offset, members} = found;
+  const {day, collection, at, offset, columns} = found;
   const [count, setCount] = useState(PAGE_SIZE);
   const [printout, setPrintout] = useState<VNode>();
   const query = useQuery(
     [],
     async (signal) => {
       const {rows, hasMore} = await readFirstRows(collection, count, {at, today: day, signal});
-      return {rows: await addTitles(members, rows, signal, {at}), hasMore};
+      return {rows: await addTitles(columns, rows, signal, {at}), hasMore};
     },
     [count],
   );
-  const columns = makeColumns(collection, members, {
+  const gridColumns = makeColumns(collection, columns, {
     linkOf: (id) => linkToDay(day, {collection, id}),
   });
   async function printAll(): Promise<void> {
     const rows = await readPrintedRows(collection, {at, today: day});
-    const titled = await addTitles(members, rows, new AbortController().signal, {at});
-    setPrintout(<Printout rows={titled} columns={columns} />);
+    const titled = await addTitles(columns, rows, new AbortController().signal, {at});
+    setPrintout(<Printout rows={titled} columns={gridColumns} />);
   }
   const file = `${collection}-${day}-${nameZone(offset).replace(":", "")}`;
   return (
@@ -114,7 +114,7 @@ function EarlierList({found}: {found: Found}): VNode {
               </div>
               {printout}
               {hasMore && <p class="printed">{t.register.onlyOnePage}</p>}
-              <Table rows={rows} columns={columns} scrolls />
+              <Table rows={rows} columns={gridColumns} scrolls />
               {hasMore && (
                 <Button class="after unprinted" onClick={() => setCount(2 * count)}>
                   {t.audit.more}
@@ -129,10 +129,10 @@ function EarlierList({found}: {found: Found}): VNode {
 }
 
 function EarlierRecord({found, id}: {found: Found; id: string}): VNode {
-  const {collection, at, members} = found;
+  const {collection, at, columns} = found;
   const query = useQuery([], async (signal) => {
     const row = await readRecord(collection, id, {at, today: found.day, signal});
-    return row && (await addTitles(members, [row], signal, {at}))[0];
+    return row && (await addTitles(columns, [row], signal, {at}))[0];
   });
   return (
     <Loaded query={query}>
@@ -155,11 +155,11 @@ function EarlierRecord({found, id}: {found: Found; id: string}): VNode {
           <>
             <Head found={found} title={record.title} />
             <section>
-              <MemberFacts
-                {...{collection, members, value, titles, signatures, emptied, missing, derived}}
+              <ColumnFacts
+                {...{collection, columns, value, titles, signatures, emptied, missing, derived}}
               />
             </section>
-            <SignOffs {...{record, members, value, titles, signatures}} offers={[]} />
+            <SignOffs {...{record, columns, value, titles, signatures}} offers={[]} />
           </>
         );
       }}
@@ -183,7 +183,7 @@ function EarlierDay({day, collection, id}: Subject): VNode {
         at: height,
         time: as_of!.time,
         offset: as_of!.utc_offset,
-        members: withDerived(collection, listMembers(collection, listed)),
+        columns: withDerived(collection, listColumns(collection, listed)),
       };
     },
     [utc_offset],

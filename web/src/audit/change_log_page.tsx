@@ -19,7 +19,7 @@ import {t} from "../texts";
 import "../texts/en/audit";
 import {formatList, formatNumber, showDirections} from "../texts/format";
 import {Button, Empty, Heading, Note} from "../ui/basics";
-import {type Column, Table} from "../ui/table";
+import {Table, type TableColumn} from "../ui/table";
 import {SignedByNode} from "../widgets/held_keys";
 import {Loaded} from "../widgets/loaded";
 import {Affiliation, HeightBadge} from "../widgets/values";
@@ -100,7 +100,7 @@ function Differences({change, log}: CellProps): VNode {
   );
 }
 
-const makeColumns = (log: Shown): Column<LoggedChange>[] => [
+const makeColumns = (log: Shown): TableColumn<LoggedChange>[] => [
   {title: t.audit.time, cell: ({value}) => <When change={value} log={log} />},
   {title: t.audit.record, cell: ({value}) => <Subject change={value} log={log} />},
   {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Collects the words of the screen, with which the node writes the export of the change log.
-import {type Member, findMember, listMembers} from "../registers/members";
+import {type Column, findOrMakeColumn, listColumns} from "../registers/columns";
 import {scopeOfCollection} from "../registers/scope";
 import {findOwnZone} from "../registers/time_zone";
 import {PRESUMED_DATE_TYPE} from "../registers/types/date";
@@ -58,8 +58,8 @@ function listWords(): Entry[] {
   ];
 }
 
-/** Returns what the application concludes from the name of a member, and its schema does not say. */
-function presumeFormat({isOwner, scope, target, type}: Member): string | undefined {
+/** Returns what the application concludes from the name of a column, and its type does not say. */
+function presumeFormat({isOwner, scope, target, type}: Column): string | undefined {
   if (isOwner) return "organisation";
   if (target && !scope.isDescribed) return `ref:${target}`;
   return type === PRESUMED_DATE_TYPE ? "date" : undefined;
@@ -67,13 +67,15 @@ function presumeFormat({isOwner, scope, target, type}: Member): string | undefin
 
 /** /v1/openapi.json describes the result as LogWording. */
 export function collectLogWording(): object {
-  const members = collections.value.flatMap((name) =>
-    listMembers(name).concat(
-      describeCollection(name).removed.map((one) => findMember([], scopeOfCollection(name), [one])),
+  const columns = collections.value.flatMap((name) =>
+    listColumns(name).concat(
+      describeCollection(name).removed.map((one) =>
+        findOrMakeColumn([], scopeOfCollection(name), [one]),
+      ),
     ),
   );
-  const byMember = (read: (member: Member) => string | undefined): Entry[] =>
-    members.map((member) => [`${member.scope.name}.${member.name}`, read(member)]);
+  const byColumn = (read: (column: Column) => string | undefined): Entry[] =>
+    columns.map((column) => [`${column.scope.name}.${column.name}`, read(column)]);
   return {
     language: language.value,
     time_zone: findOwnZone(),
@@ -81,10 +83,10 @@ export function collectLogWording(): object {
     labels: toGlossary([
       ...Object.entries(t.labels),
       ...givenLabels.value,
-      ...byMember(({label}) => label),
+      ...byColumn(({label}) => label),
       ...[...RIGHTS, ...CONTRACTS].flatMap((name) => withTopic(name, t.audit.parts)),
     ]),
-    formats: toGlossary(byMember(presumeFormat)),
+    formats: toGlossary(byColumn(presumeFormat)),
     titles: toGlossary(collections.value.map((name) => [name, traitsOf(name).title])),
   };
 }

@@ -4,8 +4,8 @@ import {verify} from "jotchain/errors";
 import type {ChangeLogOptions, LoggedChange} from "jotchain/types";
 import {type Difference, findDifferences, isContent} from "../records/differences";
 import {compareVersions} from "../records/history";
-import {joinColumns} from "../registers/columns";
-import {listMembers, toCurrentForm} from "../registers/members";
+import {listColumns, toCurrentForm} from "../registers/columns";
+import {joinColumns} from "../registers/served_columns";
 import {type Titles, makeTitle, readTitles} from "../registers/titles";
 import {entriesOf, memberOf, textOf} from "../state/descriptions";
 import {nameOrganisation} from "../state/network";
@@ -55,7 +55,7 @@ export async function readLogTitles(
   const found = await Promise.all(
     [...new Set(own.map((one) => one.collection))].map((name) =>
       readTitles(
-        listMembers(name),
+        listColumns(name),
         own
           .filter((one) => one.collection === name)
           .flatMap(({before, after}) => [before, after].map((value) => joinColumns(name, value))),
@@ -105,10 +105,10 @@ export function listDifferences(change: LoggedChange): Difference[] {
   if (isOfProtocol(change))
     return findDifferences(shorten(before), shorten(after)).map((one) =>
       Object.assign(one, {
-        member: {...one.member, label: t.audit.parts[one.name] ?? one.member.label},
+        column: {...one.column, label: t.audit.parts[one.name] ?? one.column.label},
       }),
     );
   if (kindOf(change) === "changed") return compareVersions(collection, before, after);
   const [from, to] = [before, after].map((value) => joinColumns(collection, value));
-  return findDifferences(from, to, listMembers(collection)).filter(isContent);
+  return findDifferences(from, to, listColumns(collection)).filter(isContent);
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The part of the editor in which the user says which linked records a button adds.
 import type {VNode} from "preact";
-import type {Member} from "../registers/members";
+import type {Column} from "../registers/columns";
 import {singularOf} from "../state/labels";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
@@ -12,7 +12,7 @@ import {findTypedKey, listAddable, listFillable, listLacking} from "./columns";
 import {ADDITIONS_MAX, type Addition, type Assignment} from "./steps";
 
 /** It begins with a field for each required column. */
-function makeAddition({scope, name}: Member): Addition {
+function makeAddition({scope, name}: Column): Addition {
   const empty = {table: scope.name, reference: name, set: []};
   return {...empty, set: listLacking(empty).map((one) => ({column: one.name, formula: ""}))};
 }

@@ -2,7 +2,7 @@
 // The fields in which the user gives columns their formulas.
 import type {VNode} from "preact";
 import {useLayoutEffect, useRef} from "preact/hooks";
-import type {Member} from "../registers/members";
+import type {Column} from "../registers/columns";
 import {t} from "../texts";
 import {Button} from "../ui/basics";
 import {Field} from "../ui/field";
@@ -13,7 +13,7 @@ import type {Assignment} from "./steps";
 type Props = {
   table: string;
   /** Those that can get a formula. */
-  columns: Member[];
+  columns: Column[];
   set: Assignment[];
   /** An assignment that the user changes loses its fault. */
   faults: Map<Assignment, string>;

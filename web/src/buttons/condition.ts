@@ -2,24 +2,24 @@
 // Finds the records to which a button applies.  The node decides, as it does for a list.
 import type {RegisterView} from "jotchain/api";
 import {toWhere} from "../records/filters";
+import {followColumns} from "../records/followed_view";
+import {type Column, listColumns} from "../registers/columns";
 import {withDerived} from "../registers/derived";
-import {type Member, listMembers} from "../registers/members";
 import {savedViews} from "../state/descriptions";
 import {type Condition, FIRST_VIEW, type Filter} from "../state/list_views";
 import {VALUES_ONLY, readRecords} from "../state/records";
-import {followColumns} from "../records/followed_view";
 
 export type Verdict = "met" | "unmet" | "undecided";
 /** `lost` has the filters whose columns were removed, or are hidden from the user. */
 type PresentCondition = {view?: RegisterView; filters: Filter[]; lost: Filter[]};
 
-export const listAllMembers = (table: string): Member[] => withDerived(table, listMembers(table));
+export const listAllColumns = (table: string): Column[] => withDerived(table, listColumns(table));
 
 export const listTableViews = (table: string): RegisterView[] =>
   savedViews.value.filter((one) => one.table === table);
 
 export function followCondition(table: string, {view, filters}: Condition): PresentCondition {
-  const [followed, lost] = followColumns(table, {...FIRST_VIEW, filters}, listAllMembers(table));
+  const [followed, lost] = followColumns(table, {...FIRST_VIEW, filters}, listAllColumns(table));
   const found = listTableViews(table).find(({name}) => name === view);
   return {view: found, filters: followed.filters, lost};
 }

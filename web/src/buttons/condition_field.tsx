@@ -8,19 +8,19 @@ import {describeRefusal} from "../designer/submit";
 import {FileError} from "../import/preview";
 import {FilterSheet} from "../records/filter_sheet";
 import {FilterChips, listFilterable} from "../records/filters";
-import type {Member} from "../registers/members";
+import type {Column} from "../registers/columns";
 import {describeCollection} from "../state/descriptions";
 import type {Condition, Filter} from "../state/list_views";
 import {t} from "../texts";
 import {labelOfView} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {showDialog} from "../widgets/sheet";
-import {followCondition, listAllMembers, listTableViews} from "./condition";
+import {followCondition, listAllColumns, listTableViews} from "./condition";
 
 /** Throws for a private value that no view of the register could have. */
 async function requirePublishable(table: string, filter: Filter): Promise<void> {
-  const member = listFilterable(listAllMembers(table)).find(({name}) => name === filter.member)!;
-  if (!member.isPrivate) return;
+  const column = listFilterable(listAllColumns(table)).find(({name}) => name === filter.member)!;
+  if (!column.isPrivate) return;
   const view = {collection: table, name: crypto.randomUUID(), sort: "", group: "", columns: []};
   const {signal} = new AbortController();
   const source = await requestSource(describeCollection(table).contract, signal);
@@ -29,7 +29,7 @@ async function requirePublishable(table: string, filter: Filter): Promise<void> 
   } catch (cause) {
     const isPrivate = cause instanceof FileError && cause.remark.code === "private_literal";
     const message = isPrivate
-      ? t.buttons.condition.isPrivate(member.label)
+      ? t.buttons.condition.isPrivate(column.label)
       : describeRefusal(cause);
     throw new Error(message, {cause});
   }
@@ -51,7 +51,7 @@ type Props = {table: string; value: Condition; onChange: (value: Condition) => v
 
 export function ConditionField({table, value, onChange}: Props): VNode {
   const words = t.buttons.condition;
-  const members = listFilterable(listAllMembers(table));
+  const columns = listFilterable(listAllColumns(table));
   const {view, filters, lost} = followCondition(table, value);
   const options: Option[] = [
     ["", words.allRecords],
@@ -63,8 +63,8 @@ export function ConditionField({table, value, onChange}: Props): VNode {
       ...value,
       filters: [...filters.filter((one) => one.member !== member), ...added, ...lost],
     });
-  const edit = (first: Member): void =>
-    showDialog(<FilterSheet {...{members, first, filters}} onApply={(one) => replace(one, one)} />);
+  const edit = (first: Column): void =>
+    showDialog(<FilterSheet {...{columns, first, filters}} onApply={(one) => replace(one, one)} />);
   return (
     <fieldset>
       <legend>{words.title}</legend>
@@ -73,7 +73,7 @@ export function ConditionField({table, value, onChange}: Props): VNode {
         {...{options, value: value.view}}
         onChange={(name) => onChange({...value, view: name})}
       />
-      <FilterChips {...{members, filters, view}} onEdit={edit} onRemove={(one) => replace(one)} />
+      <FilterChips {...{columns, filters, view}} onEdit={edit} onRemove={(one) => replace(one)} />
       {lost.length > 0 && (
         <Note
           kind="bad"
@@ -81,7 +81,7 @@ export function ConditionField({table, value, onChange}: Props): VNode {
           buttons={<Button onClick={() => onChange({...value, filters})}>{words.dropLost}</Button>}
         />
       )}
-      <Button icon="filter" onClick={() => edit(members[0])}>
+      <Button icon="filter" onClick={() => edit(columns[0])}>
         {words.addFilter}
       </Button>
     </fieldset>

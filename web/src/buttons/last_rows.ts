@@ -4,7 +4,7 @@
 import type {Row} from "jotchain/types";
 import {readBlockTime} from "../account/failures";
 import {readMatches} from "../records/matches";
-import {listMembers} from "../registers/members";
+import {listColumns} from "../registers/columns";
 import {findTitles, showValue} from "../registers/titles";
 import {memberOf, textOf} from "../state/descriptions";
 import {divideForFilters} from "../state/filter_batches";
@@ -31,7 +31,7 @@ export async function readLastRows(
     // oxlint-disable-next-line no-await-in-loop -- many requests at once would be refused
     rows.push(...(await readMatches(table, options)));
   }
-  const dates = listMembers(table).filter(({kind}) => kind === "date");
+  const dates = listColumns(table).filter(({kind}) => kind === "date");
   const groups = Map.groupBy(rows, ({value}) => textOf(memberOf(value, reference)));
   const newest = [...groups].map(([key, own]) => {
     const column = dates.find(({name}) => own.every(({value}) => textOf(memberOf(value, name))));

@@ -4,18 +4,18 @@
 import type {DesignValue} from "jotchain/api";
 import type {VNode} from "preact";
 import {ValueOrEmpty, isSame} from "../records/differences";
-import {type Member, findMember, listMembers} from "../registers/members";
+import {type Column, findOrMakeColumn, listColumns} from "../registers/columns";
 import {scopeOfCollection} from "../registers/scope";
 import {memberOf} from "../state/descriptions";
 import {singularOf} from "../state/labels";
 import {t} from "../texts";
-import {listAllMembers} from "./condition";
+import {listAllColumns} from "./condition";
 import {describeCause} from "./formulas";
 import type {LastRow} from "./last_rows";
 import type {Job, LeftOut, Plan, Planned} from "./plan";
 
-const describeColumn = (table: string, column: string): Member =>
-  findMember(listMembers(table), scopeOfCollection(table), [column]);
+const describeColumn = (table: string, column: string): Column =>
+  findOrMakeColumn(listColumns(table), scopeOfCollection(table), [column]);
 
 const Replacement = ({before, after}: {before: VNode; after: VNode}): VNode => (
   <>
@@ -25,20 +25,20 @@ const Replacement = ({before, after}: {before: VNode; after: VNode}): VNode => (
   </>
 );
 
-function Edit({member, planned}: {member: Member; planned: Planned}): VNode {
-  const [before, after] = [memberOf(planned.shown, member.name), planned.edits.get(member.name)];
-  if (isSame(before, after)) return <ValueOrEmpty member={member} value={after} />;
-  const show = (value: unknown): VNode => <ValueOrEmpty {...{member, value}} />;
+function Edit({column, planned}: {column: Column; planned: Planned}): VNode {
+  const [before, after] = [memberOf(planned.shown, column.name), planned.edits.get(column.name)];
+  if (isSame(before, after)) return <ValueOrEmpty column={column} value={after} />;
+  const show = (value: unknown): VNode => <ValueOrEmpty {...{column, value}} />;
   return <Replacement before={show(before)} after={show(after)} />;
 }
 
-function DerivedEdit({member, planned}: {member: Member; planned: Planned}): VNode | null {
-  const change = planned.derived?.[member.name];
+function DerivedEdit({column, planned}: {column: Column; planned: Planned}): VNode | null {
+  const change = planned.derived?.[column.name];
   const show = ({value, cause}: DesignValue): VNode =>
     cause ? (
       <i>{describeCause(cause)}</i>
     ) : (
-      <ValueOrEmpty member={member} value={value ?? undefined} />
+      <ValueOrEmpty column={column} value={value ?? undefined} />
     );
   return change ? <Replacement before={show(change.before)} after={show(change.after)} /> : null;
 }
@@ -50,14 +50,14 @@ const NewestRow = ({row}: {row?: LastRow}): VNode | null =>
     </div>
   ) : null;
 
-const NewRecord = ({members, cells}: {members: Member[]; cells: Map<string, unknown>}): VNode => (
+const NewRecord = ({columns, cells}: {columns: Column[]; cells: Map<string, unknown>}): VNode => (
   <>
     {cells.size === 0 && t.common.yes}
-    {members
+    {columns
       .filter(({name}) => cells.has(name))
-      .map((member) => (
+      .map((column) => (
         <div>
-          {member.label}: <ValueOrEmpty member={member} value={cells.get(member.name)} />
+          {column.label}: <ValueOrEmpty column={column} value={cells.get(column.name)} />
         </div>
       ))}
   </>
@@ -65,11 +65,11 @@ const NewRecord = ({members, cells}: {members: Member[]; cells: Map<string, unkn
 
 export function Changes({job: {table, steps}, plan}: {job: Job; plan: Plan}): VNode {
   const all = plan.planned;
-  const derived = listAllMembers(table).filter(({name}) =>
+  const derived = listAllColumns(table).filter(({name}) =>
     all.some((one) => one.derived && Object.hasOwn(one.derived, name)),
   );
-  const edited = steps.set.map(({column}) => describeColumn(table, column));
-  const linked = steps.add.map((one) => listMembers(one.table));
+  const edited = steps.set.map(({column: columnName}) => describeColumn(table, columnName));
+  const linked = steps.add.map((one) => listColumns(one.table));
   return (
     <div class="scroller" tabIndex={0}>
       <table>
@@ -90,19 +90,19 @@ export function Changes({job: {table, steps}, plan}: {job: Job; plan: Plan}): VN
               <td>
                 <bdi>{planned.title}</bdi>
               </td>
-              {edited.map((member) => (
+              {edited.map((column) => (
                 <td>
-                  <Edit {...{member, planned}} />
+                  <Edit {...{column, planned}} />
                 </td>
               ))}
-              {derived.map((member) => (
+              {derived.map((column) => (
                 <td>
-                  <DerivedEdit {...{member, planned}} />
+                  <DerivedEdit {...{column, planned}} />
                 </td>
               ))}
-              {linked.map((members, at) => (
+              {linked.map((columns, at) => (
                 <td>
-                  <NewRecord members={members} cells={planned.added[at]} />
+                  <NewRecord columns={columns} cells={planned.added[at]} />
                   <NewestRow row={plan.lastRows[at].get(planned.key)} />
                 </td>
               ))}

@@ -3,8 +3,8 @@
 import type {LedgerFunction} from "jotchain/types";
 import {findCreate, findUpdate} from "../forms/revisions";
 import {listStepOffers} from "../records/offers";
-import {findColumn} from "../registers/columns";
 import {listOwnSteps, mayChange} from "../registers/rights";
+import {findColumn} from "../registers/served_columns";
 import type {UsableButton} from "./store";
 
 /** Returns the `update`, and the `create` of each linked record, if the user may make all changes. */

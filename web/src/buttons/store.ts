@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The records of contracts/buttons/buttons.jot, and what their steps mean in today's register.
 import type {OfficeRecord, OfficeTemplate} from "../documents/office_records";
-import {columnOf} from "../registers/columns";
+import {columnOf} from "../registers/served_columns";
 import {t} from "../texts";
 import {type Assignment, type Fault, type Steps, parseSteps} from "./steps";
 

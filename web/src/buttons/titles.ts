@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {TitledRecord} from "../records/action_sheets";
-import {listMembers} from "../registers/members";
-import {listTitleMembers, readTitles, showValue} from "../registers/titles";
+import {listColumns} from "../registers/columns";
+import {listTitleColumns, readTitles, showValue} from "../registers/titles";
 import {memberOf} from "../state/descriptions";
 
 /** A title such as "L009" does not say whose licence it is, so it gets that of its first reference. */
@@ -10,8 +10,8 @@ export async function extendTitles(
   records: TitledRecord[],
   signal: AbortSignal,
 ): Promise<TitledRecord[]> {
-  const reference = listMembers(table).find(({target, isList}) => target && !isList);
-  if (!reference || listTitleMembers(table).some(({target}) => target)) return records;
+  const reference = listColumns(table).find(({target, isList}) => target && !isList);
+  if (!reference || listTitleColumns(table).some(({target}) => target)) return records;
   const values = records.map(({shown}) => shown);
   const titles = await readTitles([reference], values, {signal});
   return records.map((one) => {

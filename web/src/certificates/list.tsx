@@ -11,7 +11,7 @@ import {linkToList, navigate} from "../state/router";
 import {t} from "../texts";
 import {formatDay, formatNumber, labelOf} from "../texts/format";
 import {Button, Empty, Heading} from "../ui/basics";
-import {type Column, Table} from "../ui/table";
+import {Table, type TableColumn} from "../ui/table";
 import {HiddenNote} from "../widgets/hidden_note";
 import {Loaded} from "../widgets/loaded";
 import {RecordBadge} from "../widgets/values";
@@ -23,9 +23,9 @@ import {SiteSection} from "./site";
 const VIEWS = ["all", "outdated", "withdrawn"] as const;
 const OUTDATED_SHOWN = 100;
 
-function listColumns({place, issued, labels, sorts}: Kind): Column<Listed>[] {
+function listTableColumns({place, issued, labels, sorts}: Kind): TableColumn<Listed>[] {
   const {texts} = place;
-  const subject: Column<Listed>[] = !labels.subject
+  const subject: TableColumn<Listed>[] = !labels.subject
     ? []
     : [{title: labels.subject, class: "wide", cell: ({value}) => value.subject}];
   return [
@@ -114,7 +114,7 @@ function OutdatedList({kind}: {kind: Kind}): VNode {
             <Empty icon="check" title={texts.noneOutdated} />
           ) : (
             <>
-              <Table rows={rows} columns={listColumns(kind)} />
+              <Table rows={rows} columns={listTableColumns(kind)} />
               {!isComplete && <p class="after">{texts.moreOutdated}</p>}
             </>
           )
@@ -143,7 +143,7 @@ function List({kind, state}: {kind: Kind; state?: string}): VNode {
   return (
     <RecordTable
       collection={kind.issued}
-      columns={listColumns(kind)}
+      columns={listTableColumns(kind)}
       empty={empty}
       sort={`-${kind.sorts.issued}`}
       where={toWhere(kind, state)}

@@ -19,9 +19,9 @@ import type {
   Row,
   ShownMember,
 } from "jotchain/types";
-import {findColumn} from "../registers/columns";
-import {mayCall, mayRead, me, nameOrganisation, network} from "../state/network";
+import {findColumn} from "../registers/served_columns";
 import {divideForFilters} from "../state/filter_batches";
+import {mayCall, mayRead, me, nameOrganisation, network} from "../state/network";
 import {listAllRecords} from "../state/records";
 import {listReadRules} from "../state/rights";
 import {linkTo} from "../state/router";

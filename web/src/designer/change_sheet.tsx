@@ -3,8 +3,8 @@
 import type {ComponentChildren as Children, JSX} from "preact";
 import {useEffect, useState} from "preact/hooks";
 import {neededApprovals} from "../members/common";
-import {listFormulas} from "../registers/columns";
-import type {Member} from "../registers/members";
+import type {Column} from "../registers/columns";
+import {listFormulas} from "../registers/served_columns";
 import {describeCollection, findContract} from "../state/descriptions";
 import {useQuery} from "../state/query";
 import {t} from "../texts";
@@ -20,7 +20,7 @@ import {Objections, describeRefusal, isAboutLimit, listObstacles} from "./submit
 
 /** `source` is the version with which the dialog has opened. */
 export type ChangeBasis = {title: string; collection: string; source: string};
-export type ColumnProps = {basis: ChangeBasis; column: Member};
+export type ColumnProps = {basis: ChangeBasis; column: Column};
 
 type Props = {
   basis: ChangeBasis;

@@ -3,10 +3,10 @@
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {COLOURS} from "../registers/choice_colours";
-import {isRetiredChoice} from "../registers/columns";
-import type {Member} from "../registers/members";
+import type {Column} from "../registers/columns";
 import {hasSteps} from "../registers/rights";
 import {colourChoice, labelChoice} from "../registers/scope";
+import {isRetiredChoice} from "../registers/served_columns";
 import {language, t} from "../texts";
 import {Note} from "../ui/basics";
 import {ChangeSheet, type ColumnProps} from "./change_sheet";
@@ -16,7 +16,7 @@ import type {Edit} from "./requests";
 
 type Choice = {value: string; label: string; colour: string; isOffered: boolean};
 
-function listChoices({name, path, scope, choices = []}: Member): Choice[] {
+function listChoices({name, path, scope, choices = []}: Column): Choice[] {
   return choices.map((value) => ({
     value,
     label: labelChoice(scope, path, value),
@@ -26,7 +26,7 @@ function listChoices({name, path, scope, choices = []}: Member): Choice[] {
 }
 
 /** Choices are added before others are retired, because a column must always offer one. */
-function listEdits(column: Member, before: Choice[], after: Choice[], lines: string[]): Edit[] {
+function listEdits(column: Column, before: Choice[], after: Choice[], lines: string[]): Edit[] {
   const about = nameColumn(column);
   const switched = after.filter(({isOffered}, at) => isOffered !== before[at].isOffered);
   const choices = [

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The checks, views and sign-offs of a registered collection, and the user's edits of them.
 import type {ComponentChildren as Children, JSX} from "preact";
-import {isReplaced} from "../registers/columns";
+import {isSignOff} from "../registers/columns";
 import {labelExpression} from "../registers/contract_words";
-import {isSignOff} from "../registers/members";
+import {isReplaced} from "../registers/served_columns";
 import {type Description, savedViews} from "../state/descriptions";
 import {linkToList} from "../state/router";
 import {t} from "../texts";
@@ -11,7 +11,7 @@ import {labelOf, labelOfView} from "../texts/format";
 import {Button} from "../ui/basics";
 import {CertificateButton} from "./certificate/sheet";
 import {type Edits, withEdit} from "./collection_edits";
-import {hasProtocol3, listColumns} from "./columns";
+import {hasProtocol3, listDeclaredColumns} from "./columns";
 import {startConditions} from "./conditions";
 import {EditForm, hasForm} from "./edit_forms";
 import {GroupField} from "./group_field";
@@ -72,7 +72,7 @@ let addedEdits = 0;
 export function CollectionForm(props: Props): JSX.Element {
   const {collection, edits, onChange} = props;
   const {designer} = t;
-  const columns = listColumns(collection.name);
+  const columns = listDeclaredColumns(collection.name);
   const shown = columns.filter(
     (one) =>
       !one.isOwner && !one.isDerived && !isSignOff(one) && !isReplaced(collection.name, one.name),

@@ -13,7 +13,7 @@ import {Sheet, openDialog, showDialog} from "../widgets/sheet";
 import {type ChangeBasis, ChangeSheet, type ColumnProps} from "./change_sheet";
 import {ChoicesSheet} from "./choices_sheet";
 import type {ColumnTask} from "./column_tasks";
-import {listColumns, nameColumn} from "./columns";
+import {listDeclaredColumns, nameColumn} from "./columns";
 import {TextField} from "./controls";
 import {ConversionSheet} from "./conversion/conversion_sheet";
 import {FormulaSheet} from "./formula_sheet";
@@ -101,7 +101,7 @@ export async function showColumnSheet(
   name: string,
   task: ColumnTask,
 ): Promise<void> {
-  const column = listColumns(collection).find((one) => one.name === name);
+  const column = listDeclaredColumns(collection).find((one) => one.name === name);
   if (!column) return;
   if (task === "type") return showDialog(<ConversionSheet key={name} column={column} />);
   const ColumnSheet = SHEETS[task];

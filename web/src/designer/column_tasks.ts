@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the user can do with a column in its heading.  The dialogs load only when one is opened.
-import {findColumn} from "../registers/columns";
-import {isSignOff} from "../registers/members";
+import {isSignOff} from "../registers/columns";
 import {hasSteps} from "../registers/rights";
+import {findColumn} from "../registers/served_columns";
 import {contracts, describeCollection} from "../state/descriptions";
 import {hasRole} from "../state/network";
 import type {t} from "../texts";
-import {findChanges, hasProtocol3, listColumns, listOfferedTypes} from "./columns";
+import {findChanges, hasProtocol3, listDeclaredColumns, listOfferedTypes} from "./columns";
 
 export type ColumnTask = keyof typeof t.column.tasks;
 
@@ -18,7 +18,7 @@ export function mayChangeColumns(collection: string): boolean {
 
 export function listColumnTasks(collection: string, name: string): ColumnTask[] {
   const stored = findColumn(collection, name);
-  const column = listColumns(collection).find((one) => one.name === name);
+  const column = listDeclaredColumns(collection).find((one) => one.name === name);
   if (!column || !stored || !mayChangeColumns(collection) || column.isOwner || isSignOff(column))
     return [];
   if (stored.successor) return ["type"];

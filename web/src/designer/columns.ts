@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The columns of a registered table, and the types that the node lets them get.
 import type {RegisterChanges} from "jotchain/api";
-import {findColumn} from "../registers/columns";
+import {type Column, isRevision, listColumns} from "../registers/columns";
 import {withDerived} from "../registers/derived";
-import {type Member, isRevision, listMembers} from "../registers/members";
+import {findColumn} from "../registers/served_columns";
 import {describeCollection, listDescriptions} from "../state/descriptions";
 import {network} from "../state/network";
 
@@ -32,16 +32,16 @@ const isKnownToNetwork = (kind: string): boolean =>
   network.value.protocol_version >= (NEW_KINDS.get(kind) ?? 1);
 export const listNewKinds = (): string[] => [...NEW_KINDS.keys()].filter(isKnownToNetwork);
 
-export const listColumns = (collection: string): Member[] =>
-  withDerived(collection, listMembers(collection)).filter((member) => !isRevision(member));
+export const listDeclaredColumns = (collection: string): Column[] =>
+  withDerived(collection, listColumns(collection)).filter((column) => !isRevision(column));
 
 /** Returns the part of an edit that says which column it means. */
-export const nameColumn = ({scope, name}: Member): {collection: string; member: string} => ({
+export const nameColumn = ({scope, name}: Column): {collection: string; member: string} => ({
   collection: scope.name,
   member: name,
 });
 
-export const isNumeric = ({kind}: Member): boolean => kind === "int" || kind === "decimal";
+export const isNumeric = ({kind}: Column): boolean => kind === "int" || kind === "decimal";
 
 /** Whether the contract gives the column its first value, which no generated action changes. */
 export const isInitial = (table: string, column: string): boolean =>
@@ -55,11 +55,11 @@ export const listReferenceTypes = (collection: string): string[] =>
 /** This means the present type of a column, with the opposite privacy. */
 export const OWN_TYPE = "own";
 
-export const findChanges = ({scope, name}: Member): RegisterChanges =>
+export const findChanges = ({scope, name}: Column): RegisterChanges =>
   findColumn(scope.name, name)?.changes ?? {kinds: [], length: false, privacy: false};
 
 /** Returns the node's offers, with a reference to each table. */
-export function listOfferedTypes(column: Member): string[] {
+export function listOfferedTypes(column: Column): string[] {
   const {kinds, privacy} = findChanges(column);
   return [
     ...kinds
@@ -70,5 +70,5 @@ export function listOfferedTypes(column: Member): string[] {
 }
 
 /** Whether the column is a public choice, or can become one. */
-export const canBePublicChoice = (column: Member): boolean =>
+export const canBePublicChoice = (column: Column): boolean =>
   listOfferedTypes(column).includes(column.kind === "choice" ? OWN_TYPE : "choice");

@@ -2,7 +2,7 @@
 // The conditions of a check, a view or a reading right.  They are in the source, which is public.
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
-import type {Member} from "../registers/members";
+import type {Column} from "../registers/columns";
 import {labelChoice} from "../registers/scope";
 import {isSimple, isStoredAsText} from "../registers/served_types";
 import {t} from "../texts";
@@ -12,11 +12,11 @@ import {type Option, SelectField, TextField, ValueField} from "./controls";
 import type {Condition} from "./requests";
 
 type Props = {
-  columns: Member[];
+  columns: Column[];
   isCheck: boolean;
   advice?: string;
   /** The column of a new condition. */
-  proposed?: Member;
+  proposed?: Column;
   /** How a new condition compares a date with today. */
   dateRelation?: Condition["op"];
   value: Condition[];
@@ -38,10 +38,10 @@ export const isCompleteCondition = (one: Condition): boolean =>
   isAboutPresence(one) || !!(one.variable || one.other || one.values?.[0]);
 
 /** The node refuses to compare it with a text, which would be in the source. */
-const isSecretText = (column: Member): boolean =>
+const isSecretText = (column: Column): boolean =>
   column.isPrivate && isStoredAsText(column) && !!column.type.isText && !column.choices;
 
-function listRelations(column: Member): Condition["op"][] {
+function listRelations(column: Column): Condition["op"][] {
   if (isSecretText(column) || !isSimple(column) || ["ref", "time"].includes(column.kind))
     return ["not_empty", "empty"];
   return isNumeric(column) || column.kind === "date"
@@ -49,20 +49,20 @@ function listRelations(column: Member): Condition["op"][] {
     : ["eq", "ne", "not_empty", "empty"];
 }
 
-function startCondition(column: Member, dateRelation?: Condition["op"]): Condition {
+function startCondition(column: Column, dateRelation?: Condition["op"]): Condition {
   if (column.isPrivate && isNumeric(column)) return {member: column.name, op: "gt", values: ["0"]};
   const op = column.kind === "date" && dateRelation ? dateRelation : listRelations(column)[0];
   return {member: column.name, op, variable: VARIABLES[column.kind]};
 }
 
 /** Returns nothing if the user can enter any value. */
-function listValues(column: Member): Option[] | undefined {
+function listValues(column: Column): Option[] | undefined {
   const {choices, scope, path, isPrivate} = column;
   if (isPrivate && isNumeric(column) && !column.isDerived) return [["0", "0"]];
   return choices?.map((one) => [one, labelChoice(scope, path, one)]);
 }
 
-export const startConditions = (columns: Member[], dateRelation?: Condition["op"]): Condition[] =>
+export const startConditions = (columns: Column[], dateRelation?: Condition["op"]): Condition[] =>
   columns
     .filter(({isPrivate}) => !isPrivate)
     .slice(-1)

@@ -3,12 +3,12 @@
 import type {JSX} from "preact";
 import {useEffect, useRef} from "preact/hooks";
 import {describePermanence} from "../registers/audience";
-import type {Member} from "../registers/members";
+import type {Column} from "../registers/columns";
 import {listWithPaths} from "../registers/paths";
 import {isSimple} from "../registers/served_types";
 import {t} from "../texts";
 import {Button} from "../ui/basics";
-import {hasProtocol3, listColumns} from "./columns";
+import {hasProtocol3, listDeclaredColumns} from "./columns";
 import {Conditions, isCompleteCondition} from "./conditions";
 import {type Option, SelectField, TextField, Tick} from "./controls";
 import type {Edit} from "./requests";
@@ -18,7 +18,7 @@ const CONTROLS = "input, select, textarea";
 const GROUPED_KINDS = new Set(["ref", "choice", "organisation", "wallet", "bool"]);
 
 export type EditProps = {edit: Edit; change: (part: Partial<Edit>) => void};
-type FieldsProps = EditProps & {columns: Member[]};
+type FieldsProps = EditProps & {columns: Column[]};
 
 const CheckFields = ({edit, change, columns}: FieldsProps): JSX.Element => (
   <>
@@ -58,7 +58,7 @@ function ViewFields(props: FieldsProps): JSX.Element {
   const {edit, change, columns} = props;
   const words = t.designer.view;
   const none: Option = ["", words.none];
-  const reached = listWithPaths(edit.collection, listColumns).filter(
+  const reached = listWithPaths(edit.collection, listDeclaredColumns).filter(
     ({name, isDerived}) => hasProtocol3() && name.includes(".") && !isDerived,
   );
   const orders = columns.filter(isSimple).flatMap(({name, label}): Option[] => [
@@ -166,7 +166,7 @@ export function EditForm({edit, onChange}: Props): JSX.Element | null {
   useEffect(() => element.current?.querySelector<HTMLElement>(CONTROLS)?.focus(), []);
   if (!hasForm(edit.verb)) return null;
   const {Fields} = FORMS[edit.verb];
-  const columns = listColumns(edit.collection);
+  const columns = listDeclaredColumns(edit.collection);
   function discard(): void {
     if (opener.current instanceof HTMLElement) opener.current.focus();
     onChange();

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The columns that a formula can use, in the notation of src/tasks/design/formula.hpp.
-import {isReplaced} from "../registers/columns";
-import type {Member} from "../registers/members";
+import type {Column} from "../registers/columns";
 import {findGivenLabel} from "../registers/scope";
+import {isReplaced} from "../registers/served_columns";
 import {isSimple} from "../registers/served_types";
 import {describeCollection, listDescriptions} from "../state/descriptions";
 import {t} from "../texts";
 import {givenLabels, labelOf} from "../texts/format";
-import {isNumeric, listColumns} from "./columns";
+import {isNumeric, listDeclaredColumns} from "./columns";
 
 export type TermGroup = {title: string; terms: {label: string; text: string}[]};
 
@@ -17,13 +17,15 @@ function writeName(hasLabel: boolean, name: string, shown: string): string {
   return `[${isKnown ? shown.replaceAll("]", "]]") : name}]`;
 }
 
-const writeColumn = ({scope, name, label}: Member): string =>
+const writeColumn = ({scope, name, label}: Column): string =>
   writeName(!!findGivenLabel(scope, [name]), name, label);
 
-const listInputs = (collection: string): Member[] =>
-  listColumns(collection).filter((one) => isSimple(one) && !isReplaced(collection, one.name));
+const listInputs = (collection: string): Column[] =>
+  listDeclaredColumns(collection).filter(
+    (one) => isSimple(one) && !isReplaced(collection, one.name),
+  );
 
-const groupColumns = (title: string, columns: Member[], prefix = ""): TermGroup => ({
+const groupColumns = (title: string, columns: Column[], prefix = ""): TermGroup => ({
   title,
   terms: columns.map((one) => ({label: one.label, text: prefix + writeColumn(one)})),
 });

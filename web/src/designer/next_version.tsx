@@ -5,7 +5,7 @@ import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {ContractSentences, type ReceiversOf, plainSentencesOf} from "../members/contract_sentences";
 import {listUsedRoles} from "../members/roles";
-import {findPresentName, listFormulas} from "../registers/columns";
+import {findPresentName, listFormulas} from "../registers/served_columns";
 import {listTableNames} from "../state/descriptions";
 import {t} from "../texts";
 import {joinTexts} from "../texts/coded_text";

@@ -5,7 +5,7 @@ import {useEffect, useState} from "preact/hooks";
 import {BulkProgress, Monitor, WaitNote} from "../bulk/progress";
 import {awaitRefusals, saveEach} from "../bulk/save_each";
 import {keyArguments} from "../records/actions";
-import {listFormulas} from "../registers/columns";
+import {listFormulas} from "../registers/served_columns";
 import {describeError} from "../state/errors";
 import {useQuery} from "../state/query";
 import {VALUES_ONLY, listAllRecords, listRecords} from "../state/records";

@@ -45,9 +45,9 @@ export type Choices = Omit<
 > & {sheets: SheetChoices[]; sign?: SignChoices};
 
 export type RowNote = ImportNote;
-export type Column = With<DesignColumn, "notes">;
+export type ProposedColumn = With<DesignColumn, "notes">;
 export type Sheet = Omit<With<DesignSheet, "range" | "sample" | "number">, "columns"> & {
-  columns: Column[];
+  columns: ProposedColumn[];
 };
 export type Proposal = Omit<With<DesignProposal, "contracts">, "sheets"> & {sheets: Sheet[]};
 export type Grant = DesignGrant;

@@ -3,7 +3,7 @@
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {listConditions} from "../records/filters";
-import {isRequiredColumn, mayStayEmpty} from "../registers/columns";
+import {isRequiredColumn, mayStayEmpty} from "../registers/served_columns";
 import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";
 import {t} from "../texts";

@@ -3,11 +3,11 @@
 import type {RegisterTable} from "jotchain/api";
 import {findDigests} from "jotchain/disclosures";
 import type {Row} from "jotchain/types";
-import {findChoice, findColumnIn, withoutNumber} from "../registers/columns";
+import type {Column} from "../registers/columns";
 import {findHolder, findMark} from "../registers/derived_values";
-import type {Member} from "../registers/members";
 import {inWords} from "../registers/places";
 import {zoneOf} from "../registers/scope";
+import {findChoice, findColumnIn, withoutNumber} from "../registers/served_columns";
 import {showKey, showValue} from "../registers/titles";
 import {contracts, indexTables, memberOf, textOf} from "../state/descriptions";
 import {requestContracts} from "../state/network";
@@ -48,44 +48,44 @@ export async function requestLanguage(
   return {locale, tables: indexTables(all)};
 }
 
-export const writeHeading = ({tables}: DocumentLanguage, {scope, name}: Member): string =>
+export const writeHeading = ({tables}: DocumentLanguage, {scope, name}: Column): string =>
   findColumnIn(tables.get(scope.name), name)?.label || inWords(withoutNumber(scope.name, name));
 
-function writeValue({locale, tables}: DocumentLanguage, member: Member, value: unknown): string {
+function writeValue({locale, tables}: DocumentLanguage, column: Column, value: unknown): string {
   const {
     scope,
     name,
     declared: {kind},
     target,
     isOwner,
-  } = member;
+  } = column;
   if (typeof value === "boolean") return LOCALES.get(locale)![value ? "yes" : "no"];
-  if (typeof value !== "string") return showValue(member, value);
+  if (typeof value !== "string") return showValue(column, value);
   if (target) return showKey(target, value);
   if (kind === "date") return writeDate(locale, value);
   if (kind === "time") return writeTime(withLatinDigits(locale), value, zoneOf(scope.name));
   if (kind === "decimal") return formatDecimalIn(withLatinDigits(locale), value);
-  if (isOwner || member.type.show) return showValue(member, value);
+  if (isOwner || column.type.show) return showValue(column, value);
   return findChoice(findColumnIn(tables.get(scope.name), name), value)?.label || value;
 }
 
-export const valueIn = (row: Row<unknown>, member: Member): unknown =>
-  memberOf(findHolder(member, row), member.name);
+export const valueIn = (row: Row<unknown>, column: Column): unknown =>
+  memberOf(findHolder(column, row), column.name);
 
-export function findCause(row: Row<unknown>, member: Member): string | undefined {
-  const value = valueIn(row, member);
-  if (member.isDerived) return findMark(value);
-  const state = textOf(memberOf(row.missing, member.name));
+export function findCause(row: Row<unknown>, column: Column): string | undefined {
+  const value = valueIn(row, column);
+  if (column.isDerived) return findMark(value);
+  const state = textOf(memberOf(row.missing, column.name));
   const [digest] = findDigests(value);
   if (state || !digest) return state;
   const causes = {not_for_you: "withheld", not_delivered: "not_delivered", deleted: "erased"};
   return causes[missingValues.get(digest)?.missing ?? "not_for_you"];
 }
 
-export function readCell(written: DocumentLanguage, row: Row<unknown>, member: Member): Cell {
-  const cause = findCause(row, member);
+export function readCell(written: DocumentLanguage, row: Row<unknown>, column: Column): Cell {
+  const cause = findCause(row, column);
   if (cause) return makeGap(cause);
-  const items = [valueIn(row, member)].flat().map((item) => writeValue(written, member, item));
+  const items = [valueIn(row, column)].flat().map((item) => writeValue(written, column, item));
   const text = withoutDirections(items.join(", ")).trim();
   return text ? {kind: "text", text} : makeGap("empty");
 }

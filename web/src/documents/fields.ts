@@ -2,10 +2,10 @@
 // The columns that a document can show, and what the fields of a wording mean in today's register.
 import {allowsType} from "jotchain/file_values";
 import {RASTER_TYPES} from "../files/pictures";
-import {columnOf, isReplaced} from "../registers/columns";
+import {type Column, isRevision, listColumns} from "../registers/columns";
 import {withDerived} from "../registers/derived";
-import {type Member, isRevision, listMembers} from "../registers/members";
 import {listWithPaths} from "../registers/paths";
+import {columnOf, isReplaced} from "../registers/served_columns";
 import {fileLimitsOf, isSimple} from "../registers/served_types";
 import {describeCollection, isDeclared} from "../state/descriptions";
 import {LOGOS} from "../state/documents";
@@ -16,11 +16,11 @@ import {inWords, labelOf} from "../texts/format";
 import type {Field, RowsField} from "./wording";
 
 /** Whether the column takes one file, which can be a picture. */
-export const takesPicture = ({kind, declared}: Member): boolean =>
+export const takesPicture = ({kind, declared}: Column): boolean =>
   kind === "file" && RASTER_TYPES.some((type) => allowsType(fileLimitsOf(declared), type));
 
-const listPrintable = (table: string): Member[] =>
-  withDerived(table, listMembers(table)).filter(
+const listPrintable = (table: string): Column[] =>
+  withDerived(table, listColumns(table)).filter(
     (one) =>
       (isSimple(one.declared) || takesPicture(one)) &&
       !isRevision(one) &&
@@ -28,30 +28,30 @@ const listPrintable = (table: string): Member[] =>
   );
 
 /** The name of each one is its path. */
-export const listOffered = (table: string): Member[] => listWithPaths(table, listPrintable);
+export const listOffered = (table: string): Column[] => listWithPaths(table, listPrintable);
 
 /** Returns the columns of all tables that refer to this one. */
-export const listLinks = (table: string): Member[] =>
+export const listLinks = (table: string): Column[] =>
   collections.value
     .filter(isDeclared)
     .flatMap(listPrintable)
     .filter(({target, isList, isDerived}) => target === table && !isList && !isDerived);
 
 /** Returns the present column of each step, or none at all if one of them was removed. */
-export function resolvePath(table: string, path: string): Member[] {
-  const steps: Member[] = [];
+export function resolvePath(table: string, path: string): Column[] {
+  const steps: Column[] = [];
   for (const stored of path.split(".")) {
     const last = steps.at(-1);
     const from = last ? (!last.isList && last.target) || "" : table;
-    const column = columnOf(from, stored);
-    const member = listPrintable(from).find(({name}) => name === column);
-    if (!member) return [];
-    steps.push(member);
+    const columnName = columnOf(from, stored);
+    const column = listPrintable(from).find(({name}) => name === columnName);
+    if (!column) return [];
+    steps.push(column);
   }
   return steps;
 }
 
-export const resolveLink = (table: string, field: RowsField): Member | undefined =>
+export const resolveLink = (table: string, field: RowsField): Column | undefined =>
   listLinks(table).find(
     ({scope, name}) =>
       scope.name === field.table && name === columnOf(field.table, field.reference),

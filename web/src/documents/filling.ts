@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds the content of each field for each record, and lists what is missing.
 import {readCurrentCodes} from "../certificates/current";
-import {alignOf} from "../records/member_value";
+import {alignOf} from "../records/column_value";
 import type {ListedRows} from "../state/documents";
 import {labelOf, writeToday} from "../texts/format";
 import {type Cell, makeGap, writeDate, writeHeading} from "./cells";
@@ -11,8 +11,8 @@ import {readLogo} from "./store";
 import {type Field, type RowsField, writeField} from "./wording";
 
 /** `heading` is in the language of the document, and `label` in that of the user. */
-type TableColumn = {heading: string; label: string; class?: string};
-export type Table = {kind: "table"; columns: TableColumn[]; rows: Cell[][]};
+type GridColumn = {heading: string; label: string; class?: string};
+export type Table = {kind: "table"; columns: GridColumn[]; rows: Cell[][]};
 export type Content = Cell | Table | {kind: "logo" | "qr"; text: string};
 /** `contents` has each field under its stored form. */
 export type Filled = {key: string; contents: Map<string, Content>; problems: string[]};

@@ -6,7 +6,7 @@ import type {Row, StoredFile} from "jotchain/types";
 import {FETCH_SECONDS} from "../files/content";
 import {findRasterType, readAsUrl} from "../files/pictures";
 import {describeDownloadFailure, formatSize} from "../files/words";
-import type {Member} from "../registers/members";
+import type {Column} from "../registers/columns";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {type Cell, findCause, makeGap, valueIn} from "./cells";
@@ -39,18 +39,18 @@ async function readPicture(file: StoredFile, signal: AbortSignal): Promise<Cell>
 /** Returns the cell of each row, by its key. */
 export async function readPictures(
   rows: Row<unknown>[],
-  member: Member,
+  column: Column,
   signal: AbortSignal,
 ): Promise<Map<string, Cell>> {
   const bytes = rows
-    .map((row) => valueIn(row, member))
+    .map((row) => valueIn(row, column))
     .filter(isFile)
     .reduce((sum, {size}) => sum + (size > PICTURE_BYTES_MAX ? 0 : size), 0);
   if (bytes > COLUMN_BYTES_MAX)
     throw new Error(t.documents.tooManyPictures(formatSize(COLUMN_BYTES_MAX)));
   const cells = new Map<string, Cell>();
   for (const row of rows) {
-    const [cause, file] = [findCause(row, member), valueIn(row, member)];
+    const [cause, file] = [findCause(row, column), valueIn(row, column)];
     const isGap = cause || !isFile(file);
     // oxlint-disable-next-line no-await-in-loop -- a browser has only six connections to a node
     cells.set(row.key, isGap ? makeGap(cause || "empty") : await readPicture(file, signal));

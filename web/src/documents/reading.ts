@@ -4,8 +4,8 @@
 // src/testing/lives/worlds/questions.cpp.
 import type {ListOptions, Row} from "jotchain/types";
 import {readMatches} from "../records/matches";
-import {isComputed} from "../registers/columns";
-import type {Member} from "../registers/members";
+import type {Column} from "../registers/columns";
+import {isComputed} from "../registers/served_columns";
 import {memberOf, textOf} from "../state/descriptions";
 import {divideForFilters} from "../state/filter_batches";
 import {readRecords} from "../state/records";
@@ -17,7 +17,7 @@ import {readPictures} from "./pictures";
 
 export type Reading = DocumentLanguage & {signal: AbortSignal};
 /** `path` must be one of those that were read. */
-type FindCell = (key: string, path: Member[]) => Cell;
+type FindCell = (key: string, path: Column[]) => Cell;
 
 const LINKED_ROWS_MAX = 20_000;
 const ALL_VALUES: ListOptions = {sign_offs: undefined};
@@ -27,7 +27,7 @@ const PUBLIC_VALUES: ListOptions = {...ALL_VALUES, private: false, linked: undef
 export async function readCells(
   table: string,
   keys: string[],
-  paths: Member[][],
+  paths: Column[][],
   reading: Reading,
 ): Promise<FindCell> {
   const {signal} = reading;
@@ -42,23 +42,23 @@ export async function readCells(
     : undefined;
   const referenced = new Map<string, FindCell>();
   const pictures = new Map<string, Map<string, Cell>>();
-  for (const [name, member] of used) {
-    if (takesPicture(member))
-      pictures.set(name, await readPictures([...rows.values()], member, signal));
+  for (const [name, column] of used) {
+    if (takesPicture(column))
+      pictures.set(name, await readPictures([...rows.values()], column, signal));
     const rests = paths
       .filter((path) => path.length > 1 && path[0].name === name)
       .map((path) => path.slice(1));
     if (rests.length === 0) continue;
-    const targets = [...rows.values()].flatMap((row) => textOf(valueIn(row, member)) || []);
-    referenced.set(name, await readCells(member.target!, targets, rests, reading));
+    const targets = [...rows.values()].flatMap((row) => textOf(valueIn(row, column)) || []);
+    referenced.set(name, await readCells(column.target!, targets, rests, reading));
   }
-  return (key, [member, ...rest]) => {
+  return (key, [column, ...rest]) => {
     const row = rows.get(key);
-    if (!row || !member) return makeGap(row ? "removed" : "deleted");
-    if (isComputed(table, member.name) && outdated?.has(key)) return makeGap("outdated");
-    const cell = pictures.get(member.name)?.get(key) ?? readCell(reading, row, member);
+    if (!row || !column) return makeGap(row ? "removed" : "deleted");
+    if (isComputed(table, column.name) && outdated?.has(key)) return makeGap("outdated");
+    const cell = pictures.get(column.name)?.get(key) ?? readCell(reading, row, column);
     if (cell.kind === "gap" || rest.length === 0) return cell;
-    return referenced.get(member.name)!(textOf(valueIn(row, member)), rest);
+    return referenced.get(column.name)!(textOf(valueIn(row, column)), rest);
   };
 }
 
@@ -67,7 +67,7 @@ export async function readCells(
  * private one leaves out the rows that the user may not read, and a part would pass for the whole.
  */
 export async function readLinkedKeys(
-  link: Member,
+  link: Column,
   keys: string[],
   signal: AbortSignal,
 ): Promise<Map<string, string[]> | Gap> {

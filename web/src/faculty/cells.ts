@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // An admin can rename the columns of the template, so this folder finds them by their first names.
 import type {ListOptions, Row} from "jotchain/types";
-import {columnOf} from "../registers/columns";
-import {type Member, findMember, listMembers} from "../registers/members";
+import {type Column, findOrMakeColumn, listColumns} from "../registers/columns";
 import {scopeOfCollection} from "../registers/scope";
+import {columnOf} from "../registers/served_columns";
 import {memberOf} from "../state/descriptions";
 import {VALUES_ONLY, listAllRecords} from "../state/records";
 
 export const readCell = (table: string, {value}: Row<unknown>, column: string): unknown =>
   memberOf(value, columnOf(table, column));
 
-export const findColumnMember = (table: string, column: string): Member =>
-  findMember(listMembers(table), scopeOfCollection(table), [columnOf(table, column)]);
+export const findTableColumn = (table: string, column: string): Column =>
+  findOrMakeColumn(listColumns(table), scopeOfCollection(table), [columnOf(table, column)]);
 
 export const selectBy = (table: string, values: Record<string, string>): ListOptions["where"] =>
   Object.fromEntries(Object.entries(values).map(([name, one]) => [columnOf(table, name), one]));

@@ -7,7 +7,7 @@ import {useState} from "preact/hooks";
 import {Tick} from "../designer/controls";
 import {describeFailure} from "../forms/refusals";
 import {ReadingNote} from "../records/reading_note";
-import {columnOf} from "../registers/columns";
+import {columnOf} from "../registers/served_columns";
 import {makeTitle} from "../registers/titles";
 import {save} from "../state/changes";
 import {mayReadAny} from "../state/network";
@@ -20,7 +20,7 @@ import {formatNumber, labelOf, showDirections} from "../texts/format";
 import {Facts, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {Sheet} from "../widgets/sheet";
-import {findColumnMember, listPublicRows, readCell, selectBy} from "./cells";
+import {findTableColumn, listPublicRows, readCell, selectBy} from "./cells";
 import {type Count, addUpBallots} from "./count";
 
 type NamedCount = Count & {names: string[]};
@@ -49,7 +49,7 @@ async function readCount(vote: Row<unknown>, signal: AbortSignal): Promise<Named
 function CountLines({names, counts, spoiled, undelivered}: NamedCount): VNode {
   const lines: [string, number][] = [
     ...names.map((name, at): [string, number] => [showDirections(name), counts[at]]),
-    [findColumnMember("signed_counts", "spoiled").label, spoiled],
+    [findTableColumn("signed_counts", "spoiled").label, spoiled],
   ];
   if (undelivered > 0) lines.push([t.faculty.undelivered, undelivered]);
   return <Facts rows={lines.map(([name, count]) => [<bdi>{name}</bdi>, formatNumber(count)])} />;

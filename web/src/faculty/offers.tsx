@@ -3,7 +3,7 @@
 import type {Row} from "jotchain/types";
 import type {VNode} from "preact";
 import {openActionOn} from "../records/action_sheets";
-import {MemberValue} from "../records/member_value";
+import {ColumnValue} from "../records/column_value";
 import {useKeptTitles} from "../registers/kept_titles";
 import {readTitles, showValue} from "../registers/titles";
 import {textOf} from "../state/descriptions";
@@ -14,9 +14,9 @@ import {t} from "../texts";
 import "../texts/en/register";
 import {formatNumber, labelOf, showDirections} from "../texts/format";
 import {Button, Heading, Note} from "../ui/basics";
-import {type Column, Table} from "../ui/table";
+import {Table, type TableColumn} from "../ui/table";
 import {Loaded} from "../widgets/loaded";
-import {findColumnMember, listPublicRows, readCell} from "./cells";
+import {findTableColumn, listPublicRows, readCell} from "./cells";
 import {type Offer, type Standing, findStanding} from "./standing";
 
 /** The present term, and the user's own record. */
@@ -46,7 +46,7 @@ function readOffer(run: Row<unknown>): Offer {
 }
 
 function useLines({term, student}: Study, course?: string): ReturnType<typeof useQuery<Line[]>> {
-  const reference = findColumnMember(RUNS, "course");
+  const reference = findTableColumn(RUNS, "course");
   const kept = useKeptTitles([reference]);
   const isEnrolled = readCell("students", student, "study_status") === "enrolled";
   async function load(signal: AbortSignal): Promise<Line[]> {
@@ -106,21 +106,21 @@ function Step({line, student}: {line: Line; student: string}): VNode {
   );
 }
 
-function makeValueColumn(name: string): Column<Line> {
-  const member = findColumnMember(RUNS, name);
+function makeValueColumn(name: string): TableColumn<Line> {
+  const column = findTableColumn(RUNS, name);
   return {
-    title: member.label,
+    title: column.label,
     cell({value: {run}}) {
       const value = readCell(RUNS, run, name);
-      return value !== undefined && <MemberValue {...{member, value}} />;
+      return value !== undefined && <ColumnValue {...{column, value}} />;
     },
   };
 }
 
 function OfferTable({lines, student}: {lines: Line[]; student: string}): VNode {
-  const columns: Column<Line>[] = [
+  const columns: TableColumn<Line>[] = [
     {
-      title: findColumnMember(RUNS, "course").label,
+      title: findTableColumn(RUNS, "course").label,
       cell: ({value}) => (
         <a href={linkToRecord("courses", value.course)}>
           <bdi>{showDirections(value.title)}</bdi>

@@ -12,7 +12,7 @@ import {t} from "../texts";
 import {labelOf, showDirections} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {showDialog} from "../widgets/sheet";
-import {findColumnMember, listPublicRows, readCell} from "./cells";
+import {findTableColumn, listPublicRows, readCell} from "./cells";
 import {CountSheet} from "./count_sheet";
 
 /** `table` has the ballots of this vote. */
@@ -21,7 +21,7 @@ function OwnBallot({vote, table}: {vote: string; table: string}): VNode | null {
     const voter = walletId.value;
     const [ballot] = voter ? await listPublicRows(table, {vote, voter}, signal) : [];
     if (!ballot || table !== "ballots") return ballot && t.faculty.youVoted;
-    const titles = await readTitles([findColumnMember(table, "choice")], [ballot.value], {signal});
+    const titles = await readTitles([findTableColumn(table, "choice")], [ballot.value], {signal});
     return t.faculty.youChose(showDirections([...titles.values()].join()));
   });
   return data ? <Note kind="good" title={data} /> : null;

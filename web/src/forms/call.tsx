@@ -9,8 +9,8 @@ import {sleep} from "jotchain/time";
 import type {Action, LedgerFunction} from "jotchain/types";
 import type {ComponentChildren as Children, VNode} from "preact";
 import {useState} from "preact/hooks";
-import {toCurrentForm} from "../registers/members";
 import {createsRecord, findSubject, findWrapper} from "../registers/arguments";
+import {toCurrentForm} from "../registers/columns";
 import {commentOfAction, scopeOf} from "../registers/scope";
 import {partsOf, withParts} from "../registers/served_types";
 import {makeTitle, showKeyBeside} from "../registers/titles";
@@ -31,7 +31,7 @@ import {warnOfLeftOut} from "./left_out";
 import {ReaderFields, findObstacle, listNamedReaders} from "./readers";
 import {REASON, Reason, ReasonField, withRequiredReason} from "./reason";
 import {describeRefusal, locateRefusal} from "./refusals";
-import {MemberError, warnOfFormerReaders, withoutRevision} from "./revisions";
+import {ColumnError, warnOfFormerReaders, withoutRevision} from "./revisions";
 import {compareWithStoredKeys, warnOfDoubts, warnOfLookAlikes} from "./typed_keys";
 import {resolveNames} from "./typed_names";
 
@@ -190,7 +190,7 @@ export class Call {
 
   #locate(error: unknown): [Draft, string] | undefined {
     if (error instanceof RefusedError) return locateRefusal(this.draft, error.failure);
-    if (error instanceof MemberError) {
+    if (error instanceof ColumnError) {
       const named = this.draft.find(["record", error.member]);
       return named && [named, error.message];
     }

@@ -4,11 +4,11 @@
 import {isRestricted} from "jotchain/schema";
 import type {LedgerFunction} from "jotchain/types";
 import {describePermanence} from "../registers/audience";
-import {columnOf} from "../registers/columns";
+import {columnOf} from "../registers/served_columns";
 import {unlessOffline} from "../state/changes";
-import {waitUntil} from "../state/wait_until";
 import {notify} from "../state/events";
 import {findFunction} from "../state/network";
+import {waitUntil} from "../state/wait_until";
 import {t} from "../texts";
 import "../texts/en/register";
 import type {Draft} from "./draft";

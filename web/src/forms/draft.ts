@@ -5,12 +5,13 @@ import {isSealed} from "jotchain";
 import type {RegisterType} from "jotchain/api";
 import {Attachment} from "../files/attachment";
 import {describeLimits} from "../files/words";
-import {
-  findColumn, isAlwaysStored, isGivenNumber, isReplaced, isRequiredByCheck, isRetiredChoice, mayStayEmpty,
-} from "../registers/columns";
-import {hasSteps, listFirstStates, mayChange} from "../registers/rights";
 import {findTarget, isEmptyList, orderParts} from "../registers/arguments";
+import {hasSteps, listFirstStates, mayChange} from "../registers/rights";
 import {NO_SCOPE, type Scope, labelIn, pathIn} from "../registers/scope";
+import {
+  findColumn, isAlwaysStored, isGivenNumber, isReplaced, isRequiredByCheck, isRetiredChoice,
+  mayStayEmpty,
+} from "../registers/served_columns";
 import {
   UNKNOWN_TYPE, fileLimitsOf, isSealedType, isShownAsPrivate, isSimple,
 } from "../registers/served_types";
@@ -218,7 +219,8 @@ export class Draft {
 
   addItem(value?: unknown) {
     const {name, isPrivate, scope, path} = this;
-    const item = new Draft(this.declared.items ?? UNKNOWN_TYPE, value, {name, isPrivate, scope, path});
+    const {items = UNKNOWN_TYPE} = this.declared;
+    const item = new Draft(items, value, {name, isPrivate, scope, path});
     this.parts.value = [...this.parts.value, item];
     this.error.value = "";
     return item;

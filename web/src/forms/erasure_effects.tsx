@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {VNode} from "preact";
-import {type Member, listMembers} from "../registers/members";
+import {type Column, listColumns} from "../registers/columns";
 import {describeCollection} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en/register";
 import {formatList, labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
 
-const hasNumber = ({type, members}: Member): boolean =>
-  type.cellClass === "number" || members.some(hasNumber);
+const hasNumber = ({type, parts}: Column): boolean =>
+  type.cellClass === "number" || parts.some(hasNumber);
 
-const hasPrivateNumber = (member: Member): boolean =>
-  member.isPrivate ? hasNumber(member) : member.members.some(hasPrivateNumber);
+const hasPrivateNumber = (column: Column): boolean =>
+  column.isPrivate ? hasNumber(column) : column.parts.some(hasPrivateNumber);
 
 function describeNumbers(collection: string): string[] {
-  const labels = listMembers(collection)
+  const labels = listColumns(collection)
     .filter(hasPrivateNumber)
     .map(({label}) => label);
   return labels.length > 0 ? [`${labelOf(collection)} (${labels.join(", ")})`] : [];

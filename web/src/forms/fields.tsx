@@ -4,12 +4,12 @@ import {isSealed} from "jotchain/disclosures";
 import type {ComponentChildren as Children} from "preact";
 import {useLayoutEffect, useState} from "preact/hooks";
 import {FileInput} from "../files/file_input";
-import {describePermanence} from "../registers/audience";
-import {findColumn, isComputed} from "../registers/columns";
-import {showFormula} from "../registers/derived";
-import {listMembers} from "../registers/members";
 import {findWrapper} from "../registers/arguments";
+import {describePermanence} from "../registers/audience";
+import {listColumns} from "../registers/columns";
+import {showFormula} from "../registers/derived";
 import {hintIn, labelChoice} from "../registers/scope";
+import {findColumn, isComputed} from "../registers/served_columns";
 import {showValue} from "../registers/titles";
 import {formatDate} from "../registers/types/date";
 import {describeCollection, findContract, memberOf} from "../state/descriptions";
@@ -115,7 +115,7 @@ function GivenValue({draft}: {draft: Draft}) {
   return <p class="hint">{t.allowed.firstState(draft.label, state)}</p>;
 }
 
-const Members = ({draft, fixed}: {draft: Draft; fixed?: string[]}) => <>
+const Parts = ({draft, fixed}: {draft: Draft; fixed?: string[]}) => <>
   {draft.parts.value.map((part) => part.isAsked
     ? <Part key={part.id} draft={part} label={part.label} isFixed={fixed?.includes(part.name)}/>
     : <GivenValue key={part.id} draft={part}/>)}
@@ -129,7 +129,7 @@ export function Part({draft, label, isFixed, advice}: PartProps) {
         onChange={(event) => draft.isIncluded.value = event.currentTarget.checked}/>
       {t.forms.include(label)}
     </label>}
-    {draft.isIncluded.value && <Members draft={draft}/>}
+    {draft.isIncluded.value && <Parts draft={draft}/>}
   </Group>;
   if (draft.isCheckbox) return <label class="tickbox">
     <input type="checkbox" id={draft.id} checked={draft.value === true} disabled={isFixed}
@@ -145,12 +145,12 @@ export function Part({draft, label, isFixed, advice}: PartProps) {
 }
 
 /** Shows the members that the contract computes, with their values in `record`. */
-function ComputedMembers({collection, record}: {collection: string; record: unknown}) {
-  return <>{listMembers(collection).map((member) => isComputed(collection, member.name) &&
-    <Field key={member.name} label={member.label}
-      hint={t.register.computed(showFormula(collection, member.name))}>
+function ComputedColumns({collection, record}: {collection: string; record: unknown}) {
+  return <>{listColumns(collection).map((column) => isComputed(collection, column.name) &&
+    <Field key={column.name} label={column.label}
+      hint={t.register.computed(showFormula(collection, column.name))}>
       {(control) => <input {...control} readOnly tabIndex={record ? undefined : -1}
-        value={showValue(member, memberOf(record, member.name))}/>}
+        value={showValue(column, memberOf(record, column.name))}/>}
     </Field>)}
   </>;
 }
@@ -165,9 +165,9 @@ export type FieldsOptions = {
 export function Fields({draft, fixed, record}: FieldsOptions & {draft: Draft}) {
   const top = findWrapper(draft.declared) !== undefined && draft.parts.value[0] || draft;
   return <div class="fields">
-    {top.choices ? <Part draft={top} label={top.label}/> : <Members draft={top} fixed={fixed}/>}
+    {top.choices ? <Part draft={top} label={top.label}/> : <Parts draft={top} fixed={fixed}/>}
     {(draft.scope.verb === "create" || !!record) &&
-      <ComputedMembers collection={draft.scope.name} record={record}/>}
+      <ComputedColumns collection={draft.scope.name} record={record}/>}
     {top.hasPermanentEntry && <p class="hint permanent">{describePermanence()}</p>}
   </div>;
 }

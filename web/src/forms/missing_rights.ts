@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says which right the user lacks, and who can give it.
 import type {Failure} from "jotchain/types";
-import {listStoredTypes} from "../registers/columns";
 import {hasSteps, listChangingRoles, listOwnSteps} from "../registers/rights";
 import {NO_SCOPE, type Scope, labelChoice, labelIn, scopeOfCollection} from "../registers/scope";
+import {listStoredTypes} from "../registers/served_columns";
 import {listDescriptions} from "../state/descriptions";
 import {findOrganisation, me} from "../state/network";
 import {t} from "../texts";

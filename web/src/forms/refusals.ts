@@ -3,8 +3,8 @@
 // them codes and values (docs/HTTP.md, "Reason of a failure").
 import {ArgumentError, RefusedError} from "jotchain/errors";
 import type {Failure} from "jotchain/types";
-import {listPredecessors} from "../registers/columns";
 import {labelIn, scopeOfCollection} from "../registers/scope";
+import {listPredecessors} from "../registers/served_columns";
 import {showKey} from "../registers/titles";
 import {isDeclared, listDescriptions} from "../state/descriptions";
 import {describeError, describeMessage} from "../state/errors";
@@ -16,7 +16,7 @@ import {asSentence, formatList, labelOf} from "../texts/format";
 import type {Draft} from "./draft";
 import {describeMissingRight} from "./missing_rights";
 import {showOrganisation} from "./readers";
-import {MemberError} from "./revisions";
+import {ColumnError} from "./revisions";
 
 export type Refusal = Partial<Failure>;
 
@@ -89,8 +89,8 @@ export const describeFailure = (error: unknown): string =>
   error instanceof RefusedError ? describeRefusal(error.failure) : describeError(error);
 
 /** Returns the member of the record that an error or a failure is about, if it names one. */
-export function findRefusedMember(error: unknown): string | undefined {
-  if (error instanceof MemberError) return error.member;
+export function findRefusedColumn(error: unknown): string | undefined {
+  if (error instanceof ColumnError) return error.member;
   if (error instanceof ArgumentError) return error.path[0] === "record" ? error.path[1] : undefined;
   const {values}: Refusal = error instanceof RefusedError ? error.failure : Object(error);
   return values?.column ?? findRequiredColumn({values}) ?? values?.path?.split(".")[1];

@@ -63,7 +63,7 @@ const keepStoredFiles = (edited: unknown, stored: unknown): unknown[] =>
 type Edits = Map<string, unknown>;
 
 /** Says what the user must do about one member. */
-export class MemberError extends Error {
+export class ColumnError extends Error {
   constructor(
     readonly member: string,
     message: string,
@@ -111,7 +111,7 @@ function repeatPrivateValues(
     .map(([name]) => {
       const value = memberOf(shown, name);
       if (value === undefined || hasDigests(value))
-        throw new MemberError(name, t.readers.needsValue(labelIn(scopeOf(called), [name])));
+        throw new ColumnError(name, t.readers.needsValue(labelIn(scopeOf(called), [name])));
       return [name, value];
     });
 }
@@ -126,7 +126,7 @@ function listKeptReaders(stored: unknown, edits: Edits): string[] {
  * Returns the update of some members.  `stored` has digests, and `shown` the private values that
  * the user can read.  A private value or a file that is left out stays, and a new one gets the
  * readers of the old one.  If a member that names a reader changes, the record alone says who
- * reads, and all private values are submitted again.  Throws MemberError if one is not known.
+ * reads, and all private values are submitted again.  Throws ColumnError if one is not known.
  */
 export function makeUpdate(
   called: LedgerFunction,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Compares what the user has typed into a form with the stored keys, as `jotchain submit` does.
-import {findColumn} from "../registers/columns";
+import {findColumn} from "../registers/served_columns";
 import {unlessOffline} from "../state/changes";
 import {checkIdentifiers} from "../state/identifiers";
 import {type KeyMatch, findKeys, findLookAlike} from "../state/keys";

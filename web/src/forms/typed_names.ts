@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A user can type a name into a reference and go on before its suggestions have arrived.
 import {searchRecords} from "../registers/linked_search";
-import {findTitles, ignoreUnknown, listTitleMembers} from "../registers/titles";
+import {findTitles, ignoreUnknown, listTitleColumns} from "../registers/titles";
 import {VALUES_ONLY, readRecords} from "../state/records";
 import {cleanText} from "../texts/unicode";
 import type {Draft} from "./draft";
@@ -24,7 +24,7 @@ async function findKeyOfName(collection: string, name: string): Promise<string |
   const found = await searchRecords(collection, {
     ...VALUES_ONLY,
     q: `"${name}"`,
-    titles: listTitleMembers(collection).some(({target}) => target),
+    titles: listTitleColumns(collection).some(({target}) => target),
     limit: MATCHES_MAX,
   }).catch(ignoreUnknown);
   const rows = found?.rows ?? [];

@@ -4,7 +4,7 @@ import type {RecordName} from "jotchain/types";
 import type {VNode} from "preact";
 import type {Difference} from "../records/differences";
 import {compareVersions} from "../records/history";
-import {isSignOff, listMembers} from "../registers/members";
+import {isSignOff, listColumns} from "../registers/columns";
 import {findTitles, showKey, showValue} from "../registers/titles";
 import {mayReadAny} from "../state/network";
 import {VALUES_ONLY, listVersions, readRecord} from "../state/records";
@@ -15,10 +15,10 @@ import {showDirections} from "../texts/format";
 const VERSIONS_MAX = 10;
 
 /** Passers-by see Home, so of a private column it shows only a choice. */
-function describeDifference({member, before, after}: Difference): string {
-  const isShown = !member.target && (!member.isPrivate || member.choices);
-  const [from, to] = [before, after].map((value) => (isShown ? showValue(member, value) : ""));
-  const label = t.common.inSentence(member.label);
+function describeDifference({column, before, after}: Difference): string {
+  const isShown = !column.target && (!column.isPrivate || column.choices);
+  const [from, to] = [before, after].map((value) => (isShown ? showValue(column, value) : ""));
+  const label = t.common.inSentence(column.label);
   if (!to) return t.records.changed(label);
   return from
     ? `${t.records.changed(label)} ${t.records.from} ${from} ${t.records.to} ${to}`
@@ -31,7 +31,7 @@ export async function describeChange(
   signal: AbortSignal,
 ): Promise<VNode> {
   // The node logs each read of a private history, so it is read only if something of it is shown.
-  const hasPrivateChoice = listMembers(collection).some((one) => one.isPrivate && one.choices);
+  const hasPrivateChoice = listColumns(collection).some((one) => one.isPrivate && one.choices);
   const [row, {versions}] = await Promise.all([
     readRecord(collection, key, {...VALUES_ONLY, signal}),
     listVersions(collection, key, {
@@ -44,7 +44,7 @@ export async function describeChange(
   const index = versions.findIndex((version) => version.transaction === transaction);
   const [after, before] = [versions[index]?.value, versions[index + 1]?.value];
   const changes = (before && after ? compareVersions(collection, before, after) : [])
-    .filter(({member}) => !isSignOff(member))
+    .filter(({column}) => !isSignOff(column))
     .map(describeDifference);
   return (
     <>

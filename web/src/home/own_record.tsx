@@ -4,13 +4,13 @@ import type {RegisterView} from "jotchain/api";
 import type {Row} from "jotchain/types";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
+import {type Column, isForPeople, isMain, isTechnical, listColumns} from "../registers/columns";
 import {withDerived} from "../registers/derived";
 import {type Link, listLinksTo} from "../registers/links";
-import {type Member, isForPeople, isMain, isTechnical, listMembers} from "../registers/members";
 import {findPersonalTable, listPersonalTables} from "../registers/own_records";
 import {
   type Titles,
-  listTitleMembers,
+  listTitleColumns,
   makeTitle,
   makeTitleWithout,
   readTitles,
@@ -42,16 +42,16 @@ type Content = {title: string; values: string; groups: Group[]};
 type Props = {collection: string; id: string};
 
 /** Names the main values that the user can read.  Without main columns, it takes the first ones. */
-function describeValues(collection: string, members: Member[], row: TitledRow): string {
-  const inTitle = listTitleMembers(collection).map(({name}) => name);
-  const shown = members.some(isMain)
-    ? members.filter(isMain)
-    : members.filter((one) => isForPeople(one) && !isTechnical(one) && !inTitle.includes(one.name));
+function describeValues(collection: string, columns: Column[], row: TitledRow): string {
+  const inTitle = listTitleColumns(collection).map(({name}) => name);
+  const shown = columns.some(isMain)
+    ? columns.filter(isMain)
+    : columns.filter((one) => isForPeople(one) && !isTechnical(one) && !inTitle.includes(one.name));
   return shown
-    .flatMap((member) => {
-      const value = memberOf(member.isDerived ? row.derived : row.value, member.name);
-      const text = showValue(member, value, row.titles);
-      return text ? `${member.label}: ${text}` : [];
+    .flatMap((column) => {
+      const value = memberOf(column.isDerived ? row.derived : row.value, column.name);
+      const text = showValue(column, value, row.titles);
+      return text ? `${column.label}: ${text}` : [];
     })
     .slice(0, VALUES_MAX)
     .join(" · ");
@@ -79,14 +79,14 @@ async function readCertificates(
 }
 
 async function readLinked(
-  {members, member}: Link,
+  {columns, column}: Link,
   id: string,
   signal: AbortSignal,
 ): Promise<Group> {
-  const table = member.scope.name;
-  const where = {[member.name]: {refers: id}};
+  const table = column.scope.name;
+  const where = {[column.name]: {refers: id}};
   const rows = await listAllRecords(table, {...VALUES_ONLY, where, signal});
-  const others = members.filter(({name}) => name !== member.name);
+  const others = columns.filter(({name}) => name !== column.name);
   const titles = await readTitles(
     others,
     rows.map(({value}) => value),
@@ -94,7 +94,7 @@ async function readLinked(
   );
   const items = rows.map((row) => ({
     link: linkToRecord(table, row.key),
-    title: makeTitleWithout(table, {...row, titles}, member.name),
+    title: makeTitleWithout(table, {...row, titles}, column.name),
     values: describeValues(table, others, {...row, titles}),
     height: row.height,
   }));
@@ -112,10 +112,10 @@ async function readContent({collection, id}: Props, signal: AbortSignal): Promis
     readCertificates(collection, [id], signal),
     ...listLinksTo(collection).map((link) => readLinked(link, id, signal)),
   ]);
-  const members = withDerived(collection, listMembers(collection)).filter(isMain);
+  const columns = withDerived(collection, listColumns(collection)).filter(isMain);
   return {
     title: makeTitle(collection, id, row?.value),
-    values: row ? describeValues(collection, members, row) : "",
+    values: row ? describeValues(collection, columns, row) : "",
     groups: [...linked, {title: t.ownRecord.certificates, items: certificates}]
       .filter(({items}) => items.length > 0)
       .map((group) => ({...group, items: group.items.toSorted((a, b) => b.height - a.height)}))
@@ -165,7 +165,7 @@ function Items({title, items, seen}: Group & {seen: number}): VNode {
 
 function OwnRecord(props: Props): VNode {
   const {collection, id} = props;
-  const links = listLinksTo(collection).map(({member}) => member);
+  const links = listLinksTo(collection).map(({column}) => column);
   const topics = [
     ...listRecordTopics(collection, id),
     ...links.flatMap((link) => listReferringTopics(link, id)),

@@ -11,7 +11,7 @@ import type {Source} from "./source";
 
 const JOIN = "+";
 
-function Column({source, index}: {source: Source; index: number}) {
+function ColumnRow({source, index}: {source: Source; index: number}) {
   const {example, field: path = ""} = source.layout.value!.columns[index];
   const name = nameColumn(source, index);
   const field = source.findField(path);
@@ -78,7 +78,7 @@ function Columns({source}: {source: Source}) {
         <th>{t.import.inFile}</th><th class="wide">{t.import.firstRow}</th>
         <th>{t.import.becomes}</th><th>{t.import.visibility}</th>
       </tr></thead>
-      <tbody>{columns.map((_, index) => <Column source={source} index={index}/>)}</tbody>
+      <tbody>{columns.map((_, index) => <ColumnRow source={source} index={index}/>)}</tbody>
     </table>
     <p class="under after">
       {describePermanence()} {format === "csv" && t.import.encoding(encoding)}

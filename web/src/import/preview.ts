@@ -3,7 +3,6 @@
 // `jotchain import` and keeps nothing, so each request has the file and all choices.
 import type {
   ImportChange,
-  ImportColumn,
   ImportLayout,
   ImportLine,
   ImportOptions,
@@ -23,7 +22,6 @@ export type Status = ImportRow["status"];
 export type NodeRemark = ImportRemark;
 export type Question = ImportQuestion;
 /** `position` is the place of the column among those that are joined into its field. */
-export type Column = ImportColumn;
 export type Layout = With<ImportLayout, "fits">;
 export type PublicText = ImportPublicText;
 export type Difference = ImportChange;

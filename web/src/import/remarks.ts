@@ -2,7 +2,7 @@
 // Says the remarks of the node in the user's language, with the labels and controls of the page.
 import {hasStatus} from "jotchain/errors";
 import {describeMissingRight} from "../forms/missing_rights";
-import {type Refusal, describeRefusal, findRefusedMember} from "../forms/refusals";
+import {type Refusal, describeRefusal, findRefusedColumn} from "../forms/refusals";
 import {labelIn, scopeOf} from "../registers/scope";
 import {describeError, describeMessage} from "../state/errors";
 import {t} from "../texts";
@@ -28,7 +28,7 @@ export function describeRemark(remark: NodeRemark, source?: Source): string {
   const refusal = refusalOf(remark);
   const missingRight = refusal && describeMissingRight(refusal);
   if (missingRight) return missingRight;
-  if (refusal && findRefusedMember(refusal)) return describeRefusal(refusal);
+  if (refusal && findRefusedColumn(refusal)) return describeRefusal(refusal);
   if (code === "missing") return t.forms.missing(label);
   if (code === "no_such_day") return t.forms.noSuchDay(label);
   if (code === "early_year") return t.forms.earlyYear(label);
@@ -44,7 +44,7 @@ export function describeRemark(remark: NodeRemark, source?: Source): string {
 export function describeRow(remarks: NodeRemark[], {cells}: Finding, source: Source): Remark {
   const [{column, params}] = remarks;
   const key = `/${keyOf(params.record)}/`;
-  const member = findRefusedMember(refusalOf(remarks[0]));
+  const member = findRefusedColumn(refusalOf(remarks[0]));
   return {
     text: remarks.map((remark) => describeRemark(remark, source)).join(" "),
     column:

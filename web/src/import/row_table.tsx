@@ -4,8 +4,8 @@ import {t} from "../texts";
 import "../texts/en/forms";
 import {formatNumber} from "../texts/format";
 import {Button} from "../ui/basics";
+import {ColumnChange} from "./column_change";
 import type {Job} from "./job";
-import {MemberChange} from "./member_change";
 import {type Finding, type Row, isChange} from "./row";
 import type {Source} from "./source";
 
@@ -26,7 +26,7 @@ function Result({job, row: {number, status, remark, risk, finding}, isLeftOut}: 
     {remark ? <p class={kind}>{isWarning && t.import.warning} {remark.text}</p>
       : status !== "corrected" && <span class="pill" data-kind="good">{t.import.is[status]}</span>}
     {(status === "corrected" || (isFaulty && risk && !isLeftOut)) &&
-      finding.changes?.map((difference) => <MemberChange {...difference} source={job.source}/>)}
+      finding.changes?.map((difference) => <ColumnChange {...difference} source={job.source}/>)}
   </td>;
 }
 

@@ -5,8 +5,8 @@ import type {LedgerFunction} from "jotchain/types";
 import {findObstacle} from "../forms/readers";
 import {findCreate, findUpdate} from "../forms/revisions";
 import {findKeyArgument, functionsUsing} from "../records/actions";
-import {listMembers} from "../registers/members";
 import {createsRecord, findSubject, mayImport} from "../registers/arguments";
+import {listColumns} from "../registers/columns";
 import {listCollections} from "../state/collections";
 import {
   describeAction,
@@ -66,7 +66,7 @@ function listTablesOf({name, collections}: LedgerFunction): string[] {
 
 /** Such an action takes what the key of the table refers to, as Enrol takes a course. */
 function mayAddWith(called: LedgerFunction, table: string): boolean {
-  const targets = listMembers(table)
+  const targets = listColumns(table)
     .filter(({name}) => describeCollection(table).key.includes(name))
     .flatMap(({target}) => target ?? []);
   return targets.length > 0 && targets.every((target) => findKeyArgument(called, target));

@@ -25,10 +25,10 @@ import {Correction, Creation, type PresentRecord, type Write, readPresent} from 
 
 /** Shows the values that no field can take. */
 export function Unplaced(props: Pick<Entry, "collection" | "values">): VNode | null {
-  const members = listFilled(props);
-  return members.length === 0 ? null : (
+  const columns = listFilled(props);
+  return columns.length === 0 ? null : (
     <Note kind="warn" title={t.inbox.unplaced}>
-      {members.map(({name, label}) => (
+      {columns.map(({name, label}) => (
         <span key={name}>
           <br />
           {label}: <bdi>{showDirections(String(props.values[name]))}</bdi>

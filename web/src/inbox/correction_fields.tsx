@@ -15,7 +15,7 @@ import type {Correction, NewValue} from "./writes";
 
 type Props = {correction: Correction};
 
-const Difference = ({correction, member, answer, field}: Props & NewValue): VNode => (
+const Difference = ({correction, column, answer, field}: Props & NewValue): VNode => (
   <>
     <label class="tickbox">
       <input
@@ -26,16 +26,16 @@ const Difference = ({correction, member, answer, field}: Props & NewValue): VNod
         onChange={() => correction.toggle(field!)}
       />
       <span>
-        {member.label}:{" "}
+        {column.label}:{" "}
         <del>
-          <ValueOrEmpty member={member} value={memberOf(correction.record.shown, member.name)} />
+          <ValueOrEmpty column={column} value={memberOf(correction.record.shown, column.name)} />
         </del>{" "}
         →{" "}
         <ins>
           {answer instanceof File ? (
             <NameAndSize name={answer.name} size={answer.size} />
           ) : (
-            <ValueOrEmpty member={member} value={answer} />
+            <ValueOrEmpty column={column} value={answer} />
           )}
         </ins>{" "}
         {!field && <small>{t.inbox.cannotTake}</small>}
@@ -54,7 +54,7 @@ export function CorrectionFields({correction}: Props): VNode {
     <>
       <p class="hint">{differences.length > 0 ? t.inbox.tickToTake : t.inbox.noDifferences}</p>
       {differences.map((one) => (
-        <Difference key={one.member.name} correction={correction} {...one} />
+        <Difference key={one.column.name} correction={correction} {...one} />
       ))}
       {call && taken.value.length > 0 && (
         <>

@@ -3,9 +3,9 @@
 import type {InboxEntry, InboxPage} from "jotchain/api";
 import {hasStatus} from "jotchain/errors";
 import {apiPath} from "jotchain/transport";
-import {type Member, listMembers} from "../registers/members";
+import {listParts} from "../records/column_value";
+import {type Column, listColumns} from "../registers/columns";
 import {scopeOfCollection, zoneOf} from "../registers/scope";
-import {listParts} from "../records/member_value";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {formatInstantIn} from "../texts/locale_spelling";
@@ -44,8 +44,8 @@ export const readEntry = (number: string, signal?: AbortSignal): Promise<Entry |
     .catch((error: unknown) => (hasStatus(error, 404) ? null : Promise.reject(error)));
 
 /** Returns the columns that have one of the values, in the order of the table. */
-export const listFilled = ({collection, values}: Pick<Entry, "collection" | "values">): Member[] =>
+export const listFilled = ({collection, values}: Pick<Entry, "collection" | "values">): Column[] =>
   listParts(
-    {members: listMembers(collection), scope: scopeOfCollection(collection), path: []},
+    {parts: listColumns(collection), scope: scopeOfCollection(collection), path: []},
     values,
   );

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // One entry as it was sent, with all that a clerk needs to decide about it.
 import type {VNode} from "preact";
-import {MemberValue} from "../records/member_value";
+import {ColumnValue} from "../records/column_value";
 import {singularOf} from "../state/labels";
 import {collections} from "../state/network";
 import {useQuery} from "../state/query";
@@ -13,12 +13,12 @@ import {Button, Facts, Heading, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {showDialog} from "../widgets/sheet";
 import {AcceptSheet, Unplaced} from "./accept_sheet";
+import {useClaimEnd} from "./claim_end";
 import {type Entry, listFilled, readEntry, showDay} from "./entries";
 import {EntryFileCard} from "./entry_files";
 import {LookAlikes} from "./look_alikes";
 import {type Part, listInOrder, splitEntry} from "./parts";
 import {RejectSheet} from "./reject_sheet";
-import {useClaimEnd} from "./claim_end";
 import {type Way, findPickedPart, listWays} from "./ways";
 
 const isRetired = (table: string): boolean => !collections.value.includes(table);
@@ -44,12 +44,12 @@ function Answers({number, part, hasTitle}: {number: string; part: Part; hasTitle
         {hasTitle && filled.length > 0 && <h2>{singularOf(collection)}</h2>}
         <Facts
           class="members"
-          rows={filled.map((member) => [
-            member.label,
-            Object.hasOwn(attached, member.name) ? (
-              <EntryFileCard number={number} file={attached[member.name]} />
+          rows={filled.map((column) => [
+            column.label,
+            Object.hasOwn(attached, column.name) ? (
+              <EntryFileCard number={number} file={attached[column.name]} />
             ) : (
-              <MemberValue member={member} value={values[member.name]} isPlain />
+              <ColumnValue column={column} value={values[column.name]} isPlain />
             ),
           ])}
         />

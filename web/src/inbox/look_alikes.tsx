@@ -2,9 +2,9 @@
 // The records that may be about the same person or thing as an entry.  The search of the node finds
 // them, so it uses only the values that the user may read.
 import type {VNode} from "preact";
+import type {Column} from "../registers/columns";
 import {isReadable} from "../registers/derived";
-import type {Member} from "../registers/members";
-import {findTitles, listTitleMembers} from "../registers/titles";
+import {findTitles, listTitleColumns} from "../registers/titles";
 import {describeCollection} from "../state/descriptions";
 import {useQuery} from "../state/query";
 import {VALUES_ONLY, listRecords} from "../state/records";
@@ -26,19 +26,19 @@ import type {Part} from "./parts";
 
 const SEARCHED_TEXT = /^(?=.*[\p{L}\p{N}]).{1,100}$/u;
 
-function findKind({name, declared: {kind, key}, scope}: Member): Answer["kind"] | undefined {
+function findKind({name, declared: {kind, key}, scope}: Column): Answer["kind"] | undefined {
   if (kind === "date") return "date";
   if (describeCollection(scope.name).key.join() === name) return "key";
   if ((kind !== "string" && kind !== "email") || key) return undefined;
-  return listTitleMembers(scope.name).some((one) => one.name === name) ? "title" : "text";
+  return listTitleColumns(scope.name).some((one) => one.name === name) ? "title" : "text";
 }
 
 const listAnswers = (part: Part): Answer[] =>
   listFilled(part)
     .filter(isReadable)
-    .flatMap((member) => {
-      const {name, label} = member;
-      const kind = findKind(member);
+    .flatMap((column) => {
+      const {name, label} = column;
+      const kind = findKind(column);
       const text = String(part.values[name]);
       return kind && SEARCHED_TEXT.test(text) ? {name, label, kind, text} : [];
     });

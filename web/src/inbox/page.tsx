@@ -9,11 +9,11 @@ import {countEntries, describeInboxObstacle, waitingForms} from "../state/inbox"
 import {useQuery} from "../state/query";
 import {type PageProps, linkTo} from "../state/router";
 import {t} from "../texts";
-import "../texts/en/register";
 import "../texts/en/inbox";
+import "../texts/en/register";
 import {formatNumber, labelOf, labelOfView, showDirections} from "../texts/format";
 import {Button, Empty, Facts, Heading, Note} from "../ui/basics";
-import {type Column, Pager, SearchField, Table} from "../ui/table";
+import {Pager, SearchField, Table, type TableColumn} from "../ui/table";
 import {Loaded} from "../widgets/loaded";
 import {showDialog} from "../widgets/sheet";
 import {useClaimEnd} from "./claim_end";
@@ -40,13 +40,13 @@ function summarise(entry: Entry): string {
   const texts = [entry.linked ?? [], entry]
     .flat()
     .flatMap((part) =>
-      listFilled(part).map((member) => showValue(member, part.values[member.name])),
+      listFilled(part).map((column) => showValue(column, part.values[column.name])),
     )
     .slice(0, SUMMARY_VALUES);
   return showDirections([...texts.join(" · ")].slice(0, SUMMARY_CHARACTERS).join(""));
 }
 
-const listColumns = (): Column<Entry>[] => [
+const listTableColumns = (): TableColumn<Entry>[] => [
   {
     title: t.inbox.number,
     cell: ({key, value}) => <a href={linkTo("inbox", value.collection, key)}>{key}</a>,
@@ -71,7 +71,7 @@ function EntryTable({entries, numbers}: Matches): VNode {
     <>
       <Table
         rows={entries.map((value) => ({key: value.number, value, height: 0}))}
-        columns={listColumns()}
+        columns={listTableColumns()}
         selection={{keys: ticked, onChange: setChosen}}
       />
       {ticked.length > 0 && (

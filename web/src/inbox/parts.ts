@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // An entry has answers for a record of its form's table, and can have some for the record to which
 // that one refers.
-import {findColumn, isRetiredChoice} from "../registers/columns";
+import {findColumn, isRetiredChoice} from "../registers/served_columns";
 import {type Entry, type EntryFile, listFilled} from "./entries";
 
 /** The answers for one record.  The `column` of a file is one of this table, if it still exists. */

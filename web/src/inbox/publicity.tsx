@@ -1,31 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says which values of a new record others will see.
 import type {VNode} from "preact";
-import {describePermanence} from "../registers/audience";
-import {listInputs} from "../registers/derived";
-import type {Member} from "../registers/members";
-import {listPathSteps} from "../registers/paths";
 import {type PublishedView, usePublished} from "../designer/offers/published";
+import {describePermanence} from "../registers/audience";
+import type {Column} from "../registers/columns";
+import {listInputs} from "../registers/derived";
+import {listPathSteps} from "../registers/paths";
 import {t} from "../texts";
 import {formatList, labelOfView} from "../texts/format";
 import {Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 
 /** A view can also show a column through a reference or a formula. */
-const shows = ({collection, columns}: PublishedView, member: Member): boolean =>
+const shows = ({collection, columns}: PublishedView, column: Column): boolean =>
   columns
-    .flatMap((column) => listPathSteps(collection, column).slice(-1))
+    .flatMap((columnName) => listPathSteps(collection, columnName).slice(-1))
     .flatMap((shown) => [shown, ...listInputs(shown)])
-    .some(({name, scope}) => name === member.name && scope.name === member.scope.name);
+    .some(({name, scope}) => name === column.name && scope.name === column.scope.name);
 
-const nameAll = (members: Member[]): string => formatList(members.map(({label}) => label));
+const nameAll = (columns: Column[]): string => formatList(columns.map(({label}) => label));
 
 /** A view that is off counts too, because another node can show it. */
-export function Publicity({filled}: {filled: Member[]}): VNode {
+export function Publicity({filled}: {filled: Column[]}): VNode {
   const published = usePublished();
   const open = filled.filter(({isPrivate}) => !isPrivate);
   function warnOf(view: PublishedView): VNode | false {
-    const shown = filled.filter((member) => shows(view, member));
+    const shown = filled.filter((column) => shows(view, column));
     const explain = view.state === "on" ? t.inbox.viewIsOn : t.inbox.viewIsOff;
     return (
       shown.length > 0 && (

@@ -8,7 +8,7 @@ import type {Draft} from "../forms/draft";
 import {listFurtherReaders} from "../forms/readers";
 import {findUpdate, makeUpdate, revisionOf, withoutRevision} from "../forms/revisions";
 import {isSame} from "../records/differences";
-import {type Member, listMembers} from "../registers/members";
+import {type Column, listColumns} from "../registers/columns";
 import {findTitles} from "../registers/titles";
 import {describeCollection, memberOf} from "../state/descriptions";
 import {readRecord} from "../state/records";
@@ -61,8 +61,8 @@ export class Creation {
   }
 
   /** The columns that get a value. */
-  get filled(): Member[] {
-    return listMembers(this.collection).filter(({name}) => {
+  get filled(): Column[] {
+    return listColumns(this.collection).filter(({name}) => {
       const field = this.call.draft.find(["record", name]);
       if (!field?.isAsked) return false;
       return !field.isOptional || field.text.value !== "" || field.attachment?.isEmpty === false;
@@ -87,7 +87,7 @@ export async function readPresent(
 }
 
 /** An answer that the record does not have.  Without `field`, the user cannot take it. */
-export type NewValue = {member: Member; answer: unknown; field?: Draft};
+export type NewValue = {column: Column; answer: unknown; field?: Draft};
 
 export class Correction {
   readonly collection: string;
@@ -113,16 +113,16 @@ export class Correction {
     this.call = call;
     this.unplaced = part.unplaced;
     this.differences = listFilled({collection, values: answers})
-      .map((member) => ({member, answer: answers[member.name]}))
+      .map((column) => ({column, answer: answers[column.name]}))
       .filter(
-        ({member, answer}) =>
-          answer instanceof File || !isSame(answer, memberOf(record.shown, member.name)),
+        ({column, answer}) =>
+          answer instanceof File || !isSame(answer, memberOf(record.shown, column.name)),
       )
-      .map(({member, answer}) => ({
-        member,
+      .map(({column, answer}) => ({
+        column,
         answer,
         field:
-          call && !key.includes(member.name) ? placeAnswer(call, member.name, answer) : undefined,
+          call && !key.includes(column.name) ? placeAnswer(call, column.name, answer) : undefined,
       }));
     if (call) keepFields(call, []);
   }
@@ -136,10 +136,10 @@ export class Correction {
   }
 
   /** The columns that get a value. */
-  get filled(): Member[] {
+  get filled(): Column[] {
     return this.differences
       .filter(({field}) => field && this.taken.value.includes(field))
-      .map(({member}) => member);
+      .map(({column}) => column);
   }
 
   /** Requires: an answer is ticked, and its file is uploaded. */

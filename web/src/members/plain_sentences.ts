@@ -4,8 +4,8 @@
 import type {Register} from "jotchain/api";
 import type {CodedText} from "jotchain/types";
 import {colourOf} from "../registers/choice_colours";
-import {findChoice, findColumnIn} from "../registers/columns";
 import {ContractWords} from "../registers/contract_words";
+import {findChoice, findColumnIn} from "../registers/served_columns";
 import {isSimple} from "../registers/served_types";
 import {nameType} from "../registers/type_names";
 import {listDeclaredCertificates} from "../state/certificates";

@@ -5,8 +5,8 @@ import {findDigests} from "jotchain/disclosures";
 import type {LedgerFunction, RecordName} from "jotchain/types";
 import {REASON, findReason} from "../forms/reason";
 import {revisionOf} from "../forms/revisions";
-import {columnOf, listPredecessors, listStoredTypes} from "../registers/columns";
 import {createsRecord, findCollection, findSubject, unwrapParameters} from "../registers/arguments";
+import {columnOf, listPredecessors, listStoredTypes} from "../registers/served_columns";
 import {
   findPublicTarget, hasPrivatePart, isSealedType, isStoredAsText, partsOf, typeOfPart,
 } from "../registers/served_types";

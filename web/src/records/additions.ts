@@ -3,7 +3,7 @@
 import type {Row} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import type {Topic} from "../state/events";
-import type {Column} from "../ui/table";
+import type {TableColumn} from "../ui/table";
 import type {TickedAction} from "./ticked";
 
 export type ListAdditions<V = unknown> = {
@@ -14,7 +14,7 @@ export type ListAdditions<V = unknown> = {
   bulk?: (count: number) => TickedAction[];
   /** The members that get no column, and the columns that follow the others. */
   omitted?: string[];
-  columns?: Column<V>[];
+  columns?: TableColumn<V>[];
   sort?: string;
   /** The rows have room for a button, a picture or two lines. */
   isTall?: boolean;

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-import {columnOf} from "../registers/columns";
-import {findMember, listMembers} from "../registers/members";
+import {findOrMakeColumn, listColumns} from "../registers/columns";
 import {scopeOfCollection} from "../registers/scope";
+import {columnOf} from "../registers/served_columns";
 
 /** Former names of a member give its label only once. */
 export function labelColumns(collection: string, names: string[] = []): string[] {
   return [...new Set(names.map((name) => columnOf(collection, name)))].map(
     (name) =>
-      findMember(listMembers(collection), scopeOfCollection(collection), [name || "value"]).label,
+      findOrMakeColumn(listColumns(collection), scopeOfCollection(collection), [name || "value"])
+        .label,
   );
 }

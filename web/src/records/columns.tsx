@@ -4,11 +4,11 @@ import {isSealed} from "jotchain/disclosures";
 import type {Row} from "jotchain/types";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
-import {columnOf, isReplaced} from "../registers/columns";
+import {type Column, isForPeople, isSignOff, isTechnical} from "../registers/columns";
 import {isConcealed} from "../registers/concealed";
 import {isReadable} from "../registers/derived";
 import {findHolder} from "../registers/derived_values";
-import {type Member, isForPeople, isSignOff, isTechnical} from "../registers/members";
+import {columnOf, isReplaced} from "../registers/served_columns";
 import {isSimple, isStoredAsText} from "../registers/served_types";
 import {type Titles, readTitles} from "../registers/titles";
 import {applyStates} from "../state/cells";
@@ -19,30 +19,30 @@ import {t} from "../texts";
 import "../texts/en/register";
 import {labelOf} from "../texts/format";
 import {Button} from "../ui/basics";
-import type {Column} from "../ui/table";
+import type {TableColumn} from "../ui/table";
 import {Sheet} from "../widgets/sheet";
 import {Value} from "../widgets/untyped_value";
 import {RecordBadge} from "../widgets/values";
+import {ColumnValue} from "./column_value";
 import {membersOf} from "./differences";
 import {UnsignedMark} from "./findings";
-import {MemberValue} from "./member_value";
 import {SignOffCell} from "./sign_offs";
 
 export type TitledRow = Row<unknown> & {titles?: Titles};
-/** The columns of a template have no member, nor has the key of an undeclared collection. */
-export type TableColumn = Column<unknown> & {member?: Member};
+/** `column` is that of the register.  Templates and an undeclared key have none. */
+export type GridColumn = TableColumn<unknown> & {column?: Column};
 
 const storageKey = (collection: string): string =>
   `hidden-columns ${network.value.id} ${collection}`;
 
-/** The browser keeps the hidden members, so that a new member appears by itself. */
+/** The browser keeps the hidden columns, so that a new column appears by itself. */
 const listHidden = (collection: string): string[] | undefined =>
   localStorage.getItem(storageKey(collection))?.split(" ");
 
-function isShown(member: Member): boolean {
-  const {name, scope} = member;
+function isShown(column: Column): boolean {
+  const {name, scope} = column;
   const chosen = listHidden(scope.name);
-  if (!chosen) return !isTechnical(member);
+  if (!chosen) return !isTechnical(column);
   return !chosen.some(
     (hidden) => name === (isReplaced(scope.name, hidden) ? hidden : columnOf(scope.name, hidden)),
   );
@@ -54,30 +54,30 @@ function nameOfFirst(collection: string, leftOut?: string): string {
   return key.find((name) => name !== leftOut) ?? key[0] ?? "id";
 }
 
-const listOthers = (members: Member[], first: string): Member[] =>
-  members.filter((member) => member.name !== first && isForPeople(member) && !isConcealed(member));
+const listOthers = (columns: Column[], first: string): Column[] =>
+  columns.filter((column) => column.name !== first && isForPeople(column) && !isConcealed(column));
 
-export function rememberColumns(collection: string, members: Member[], shown: string[]): void {
-  const hidden = listOthers(members, nameOfFirst(collection))
+export function rememberColumns(collection: string, columns: Column[], shown: string[]): void {
+  const hidden = listOthers(columns, nameOfFirst(collection))
     .map(({name}) => name)
     .filter((name) => !shown.includes(name));
-  if (hidden.length > 0 || members.some(isTechnical))
+  if (hidden.length > 0 || columns.some(isTechnical))
     localStorage.setItem(storageKey(collection), hidden.join(" "));
   else localStorage.removeItem(storageKey(collection));
 }
 
-function Cell({member, row}: {member: Member; row: TitledRow}): VNode {
-  if (isSignOff(member))
+function Cell({column, row}: {column: Column; row: TitledRow}): VNode {
+  if (isSignOff(column))
     return (
       <div class="cell">
-        <SignOffCell name={member.name} row={row} />
+        <SignOffCell name={column.name} row={row} />
       </div>
     );
-  const holder = findHolder(member, {...row, value: applyStates(row.value, row)});
-  const value = membersOf(holder).get(member.name);
+  const holder = findHolder(column, {...row, value: applyStates(row.value, row)});
+  const value = membersOf(holder).get(column.name);
   const isCounted =
-    member.scope.isDescribed &&
-    member.members.length > 0 &&
+    column.scope.isDescribed &&
+    column.parts.length > 0 &&
     Array.isArray(value) &&
     value.length > 0 &&
     !isSealed(value);
@@ -86,9 +86,9 @@ function Cell({member, row}: {member: Member; row: TitledRow}): VNode {
       {isCounted ? (
         <span class="under">{t.register.entries(value.length)}</span>
       ) : (
-        <MemberValue member={member} value={value} titles={row.titles} />
+        <ColumnValue column={column} value={value} titles={row.titles} />
       )}
-      <UnsignedMark name={member.name} signatures={row.sign_offs} />
+      <UnsignedMark name={column.name} signatures={row.sign_offs} />
     </div>
   );
 }
@@ -96,12 +96,12 @@ function Cell({member, row}: {member: Member; row: TitledRow}): VNode {
 function makeFirstColumn(
   collection: string,
   linkOf: (key: string) => string,
-  first?: Member,
-): TableColumn {
+  first?: Column,
+): GridColumn {
   const {key: parts} = describeCollection(collection);
   const isByKey = !first || (parts.length === 1 && isStoredAsText(first.declared));
   return {
-    member: first,
+    column: first,
     title: first?.label ?? labelOf("id"),
     sort: isByKey ? "" : first.name,
     cell: ({key, value, height, titles}: TitledRow) => (
@@ -110,8 +110,8 @@ function makeFirstColumn(
           {!first ? (
             <Value value={key} />
           ) : (
-            <MemberValue
-              member={first}
+            <ColumnValue
+              column={first}
               value={memberOf(value, first.name) ?? key}
               titles={titles}
               isPlain
@@ -125,37 +125,37 @@ function makeFirstColumn(
 }
 
 type ColumnOptions = {
-  /** A member that is the same in all rows. */
+  /** A column that is the same in all rows. */
   leftOut?: string;
-  /** The members in their order, in place of those that the browser remembers. */
+  /** The columns in their order, in place of those that the browser remembers. */
   shown?: string[];
   linkOf?: (key: string) => string;
 };
 
 export function makeColumns(
   collection: string,
-  members: Member[],
+  columns: Column[],
   options: ColumnOptions = {},
-): TableColumn[] {
+): GridColumn[] {
   const {leftOut, linkOf = (key: string): string => linkToRecord(collection, key)} = options;
   const name = nameOfFirst(collection, leftOut);
-  const first = members.find((one) => one.name === name && one.scope.isDescribed);
-  const others = listOthers(members, name).filter((one) => one.name !== leftOut);
+  const first = columns.find((one) => one.name === name && one.scope.isDescribed);
+  const others = listOthers(columns, name).filter((one) => one.name !== leftOut);
   const shown = !options.shown
     ? others.filter(isShown)
     : [...new Set(options.shown)].flatMap((wanted) => others.filter((one) => one.name === wanted));
   const firstColumn = makeFirstColumn(collection, linkOf, first);
   return [
     firstColumn,
-    ...shown.map((member): TableColumn => {
-      const isSortable = isSimple(member) || member.kind === "any";
-      const {cellClass} = member.type;
+    ...shown.map((column): GridColumn => {
+      const isSortable = isSimple(column) || column.kind === "any";
+      const {cellClass} = column.type;
       return {
-        member,
-        title: member.label,
-        class: member.isList && cellClass !== "prose" ? undefined : cellClass,
-        sort: isSortable && isReadable(member) ? member.name : undefined,
-        cell: (row) => <Cell member={member} row={row} />,
+        column,
+        title: column.label,
+        class: column.isList && cellClass !== "prose" ? undefined : cellClass,
+        sort: isSortable && isReadable(column) ? column.name : undefined,
+        cell: (row) => <Cell column={column} row={row} />,
       };
     }),
   ];
@@ -163,25 +163,25 @@ export function makeColumns(
 
 /** Gives the rows the titles that their cells show in place of keys. */
 export async function addTitles(
-  members: Member[],
+  columns: Column[],
   rows: Row<unknown>[],
   signal: AbortSignal,
   options: {at?: number; kept?: Titles} = {},
 ): Promise<TitledRow[]> {
   const titles = await readTitles(
-    members,
+    columns,
     rows.map(({value}) => value),
     {...options, signal},
   );
   return rows.map((row): TitledRow => ({...row, titles}));
 }
 
-export const listShownNames = (columns: TableColumn[]): string[] =>
-  columns.slice(1).flatMap(({member}) => member?.name ?? []);
+export const listShownNames = (columns: GridColumn[]): string[] =>
+  columns.slice(1).flatMap(({column}) => column?.name ?? []);
 
 type SheetProps = {
   collection: string;
-  members: Member[];
+  columns: Column[];
   /** The names of the columns that are shown at first. */
   first: string[];
   /** The choice also holds at the next visit. */
@@ -189,9 +189,9 @@ type SheetProps = {
   onChange: (shown: string[]) => void;
 };
 
-export function ColumnsSheet({collection, members, isRemembered, ...props}: SheetProps): VNode {
+export function ColumnsSheet({collection, columns, isRemembered, ...props}: SheetProps): VNode {
   const [shown, setShown] = useState(props.first);
-  const others = listOthers(members, nameOfFirst(collection));
+  const others = listOthers(columns, nameOfFirst(collection));
   const names = others.map(({name}) => name);
   function choose(chosen: string[]): void {
     setShown(chosen);

@@ -9,19 +9,19 @@ import {useState} from "preact/hooks";
 import {Call, CallFields} from "../forms/call";
 import {describeFailure, isAboutRevision} from "../forms/refusals";
 import {makeUpdate, revisionOf, takesRevision, withoutRevision} from "../forms/revisions";
-import {type Member, findMember, listMembers, toCurrentForm} from "../registers/members";
 import {findWrapper, titleOf} from "../registers/arguments";
+import {type Column, findOrMakeColumn, listColumns, toCurrentForm} from "../registers/columns";
 import {scopeOfCollection} from "../registers/scope";
 import {partsOf, typeOfPart} from "../registers/served_types";
 import {findChange} from "../state/change_list";
 import {type Change, save, unlessOffline} from "../state/changes";
-import {waitUntil} from "../state/wait_until";
 import {describeCollection, entriesOf, memberOf} from "../state/descriptions";
 import {offlineSince} from "../state/events";
 import {findFunction} from "../state/network";
 import {readRecord} from "../state/records";
 import {linkToRecord} from "../state/router";
 import {walletId} from "../state/session";
+import {waitUntil} from "../state/wait_until";
 import {t} from "../texts";
 import "../texts/en/register";
 import {formatList, formatTime} from "../texts/format";
@@ -35,7 +35,7 @@ import {listGivenSignOffs} from "./offers";
 import {type SeenRecord, watchOverwrites} from "./overwrites";
 import {rememberSent} from "./steps";
 
-/** The new values of members.  An undefined value removes its member. */
+/** The new values of columns.  An undefined value removes its column. */
 type Edits = Map<string, unknown>;
 type Correction = {
   called: LedgerFunction; seen: SeenRecord; edits: Edits; title: string;
@@ -51,7 +51,7 @@ function findWaitingEdits(collection: string, key: string): Edits {
   return change?.state.value === "waiting" && editsOfChanges.get(change) || new Map();
 }
 
-/** Returns the argument that has the members, unless they are the arguments. */
+/** Returns the argument that has the columns, unless they are the arguments. */
 const findRecordArgument = (called: LedgerFunction): string | undefined =>
   takesRevision(called) ? "record" : findWrapper(called.parameters);
 
@@ -112,10 +112,10 @@ async function submitCorrection(correction: Correction, mayRepeat = true): Promi
   const {collection, key} = seen;
   const versions = await unlessOffline(() => readVersions(collection, key, 20)) ?? [];
   const newest = toCurrentForm(collection, versions[0]?.value);
-  const members = listMembers(collection);
-  const others = (newest === undefined ? [] : findDifferences(seen.value, newest, members))
+  const columns = listColumns(collection);
+  const others = (newest === undefined ? [] : findDifferences(seen.value, newest, columns))
     .filter(isContent).map((one) => ({...one,
-      member: findMember(members, scopeOfCollection(collection), [one.name]),
+      column: findOrMakeColumn(columns, scopeOfCollection(collection), [one.name]),
       version: versions.find(({changed}) => changed.includes(one.name)) ?? versions[0]}))
     .filter(({version}) => version.wallet !== walletId.value);
   const updated = {...correction, seen: {...seen, value: newest ?? seen.value}};
@@ -131,21 +131,21 @@ async function submitCorrection(correction: Correction, mayRepeat = true): Promi
   }
 }
 
-type OtherEdit = Difference & {member: Member; version: Version<unknown>};
+type OtherEdit = Difference & {column: Column; version: Version<unknown>};
 
 function Choice({other, own}: {other: OtherEdit; own: unknown}) {
-  const {name, member, before, after, version} = other;
+  const {name, column, before, after, version} = other;
   return <fieldset class="after">
-    <legend>{t.forms.whichIsRight(member.label)}</legend>
+    <legend>{t.forms.whichIsRight(column.label)}</legend>
     <label class="tickbox">
       <input type="radio" name={`keep-${name}`} value="theirs" defaultChecked/>
-      <span><ValueOrEmpty member={member} value={after}/></span> <small>{version.name}</small>
+      <span><ValueOrEmpty column={column} value={after}/></span> <small>{version.name}</small>
     </label>
     <label class="tickbox">
       <input type="radio" name={`keep-${name}`} value="own"/>
-      <span><ValueOrEmpty member={member} value={own}/></span> <small>{t.forms.you}</small>
+      <span><ValueOrEmpty column={column} value={own}/></span> <small>{t.forms.you}</small>
     </label>
-    <p class="hint">{t.forms.before} <ValueOrEmpty member={member} value={before}/></p>
+    <p class="hint">{t.forms.before} <ValueOrEmpty column={column} value={before}/></p>
   </fieldset>;
 }
 
@@ -168,7 +168,7 @@ function ConflictSheet({correction, others}: {correction: Correction; others: Ot
 }
 
 type CorrectSheetProps = {
-  /** The name of a function that takes the members of the record, and that the user may call. */
+  /** The name of a function that takes the columns of the record, and that the user may call. */
   name: string;
   collection: string; id: string;
   /** The record as the page shows it. */

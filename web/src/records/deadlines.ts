@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The actions of a record can change when one of its times passes, which no event announces.
 import {useEffect} from "preact/hooks";
-import {listStoredTypes} from "../registers/columns";
+import {listStoredTypes} from "../registers/served_columns";
 import {memberOf, textOf} from "../state/descriptions";
 import {notify} from "../state/events";
 

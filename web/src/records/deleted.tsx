@@ -3,7 +3,7 @@
 import type {LoggedChange} from "jotchain/types";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
-import {listMembers, toCurrentForm} from "../registers/members";
+import {listColumns, toCurrentForm} from "../registers/columns";
 import {makeTitle, readTitles, showKeyBeside, showValue} from "../registers/titles";
 import {memberOf} from "../state/descriptions";
 import {useQuery} from "../state/query";
@@ -47,8 +47,8 @@ async function readDeleted(
   const existing = await readRecords(collection, [...changes.keys()], {private: false, signal});
   const deleted = [...changes.values()].filter(({key}) => !existing.has(key));
   const values = deleted.map(({before}) => toCurrentForm(collection, before));
-  const members = listMembers(collection);
-  const titles = await readTitles(members, values, {signal});
+  const columns = listColumns(collection);
+  const titles = await readTitles(columns, values, {signal});
   return {
     hasMore: !!after,
     records: deleted.map((change, index) => ({
@@ -57,8 +57,8 @@ async function readDeleted(
       words: fold(
         [
           change.key,
-          ...members.map((member) =>
-            showValue(member, memberOf(values[index], member.name), titles),
+          ...columns.map((column) =>
+            showValue(column, memberOf(values[index], column.name), titles),
           ),
         ].join(" "),
       ),

@@ -2,19 +2,19 @@
 // Compares two versions of a record.
 import {isSealed} from "jotchain";
 import {canonicalJson, isObject} from "jotchain/encoding";
-import {type Member, findMember, isRevision, isSignOff} from "../registers/members";
 import {compareNames, isAuthor, isEmptyList} from "../registers/arguments";
+import {type Column, findOrMakeColumn, isRevision, isSignOff} from "../registers/columns";
 import {NO_SCOPE} from "../registers/scope";
 import type {Titles} from "../registers/titles";
 import {entriesOf, memberOf, textOf} from "../state/descriptions";
 import {members as wallets} from "../state/network";
 import {t} from "../texts";
 import "../texts/en/register";
-import {MemberValue} from "./member_value";
+import {ColumnValue} from "./column_value";
 
 export type Difference = {
-  name: string; member: Member; before: unknown; after: unknown;
-  /** The name under which the member was stored, if it has another one now. */
+  name: string; column: Column; before: unknown; after: unknown;
+  /** The name under which the column was stored, if it has another one now. */
   formerName?: string;
   /** The value has got the new type of its column, in which it can look the same. */
   isConverted?: boolean;
@@ -23,43 +23,43 @@ export type Difference = {
 export const isSame = (a: unknown, b: unknown) =>
   canonicalJson(a ?? null) === canonicalJson(b ?? null);
 
-/** A record that is not an object has the member `value`, as in the API. */
+/** A record that is not an object has the column `value`, as in the API. */
 export const membersOf = (value: unknown) =>
   new Map(isObject(value) || value === undefined ? entriesOf(value) : [["value", value]]);
 
 export function findDifferences(
-  older: unknown, newer: unknown, members: Member[] = [], converted: string[] = [],
+  older: unknown, newer: unknown, columns: Column[] = [], converted: string[] = [],
 ): Difference[] {
   const [before, after] = [membersOf(older), membersOf(newer)];
-  const scope = members[0]?.scope ?? NO_SCOPE;
+  const scope = columns[0]?.scope ?? NO_SCOPE;
   const others = [...before.keys(), ...after.keys()].sort(compareNames);
-  return [...new Set([...members.map(({name}) => name), ...others])]
+  return [...new Set([...columns.map(({name}) => name), ...others])]
     .filter((name) => converted.includes(name) || !isSame(before.get(name), after.get(name)))
     .map((name) =>
-      ({name, member: findMember(members, scope, [name]), before: before.get(name),
+      ({name, column: findOrMakeColumn(columns, scope, [name]), before: before.get(name),
         after: after.get(name), isConverted: converted.includes(name)}));
 }
 
-/** Is false for the revision, and for a member such as `changed_by`, which repeats the author. */
-export const isContent = ({name, member, after}: Difference) => !isRevision(member) &&
-  !(!member.scope.isDescribed && isAuthor(name) && typeof after === "string" &&
+/** Is false for the revision, and for a column such as `changed_by`, which repeats the author. */
+export const isContent = ({name, column, after}: Difference) => !isRevision(column) &&
+  !(!column.scope.isDescribed && isAuthor(name) && typeof after === "string" &&
     wallets.value.has(after));
 
 const isAbsent = (value: unknown) => value === undefined || value === "" || isEmptyList(value);
 
-export const ValueOrEmpty = ({member, value}: {member: Member; value: unknown}) =>
-  isAbsent(value) ? <i>{t.records.empty}</i> : <MemberValue member={member} value={value} isPlain/>;
+export const ValueOrEmpty = ({column, value}: {column: Column; value: unknown}) =>
+  isAbsent(value) ? <i>{t.records.empty}</i> : <ColumnValue column={column} value={value} isPlain/>;
 
 /** Continues a sentence that begins with the name of a person. */
 export function DifferenceInWords(props: Difference & {titles?: Titles}) {
-  const {member, before, after, formerName, titles} = props;
-  if (isSignOff(member)) return <>{(after ? t.signs.hasSigned : t.signs.hasRemoved)(
+  const {column, before, after, formerName, titles} = props;
+  if (isSignOff(column)) return <>{(after ? t.signs.hasSigned : t.signs.hasRemoved)(
     textOf(memberOf(after ?? before, "meaning")))}</>;
-  const label = t.common.inSentence(member.label) +
+  const label = t.common.inSentence(column.label) +
     (formerName ? ` (${t.register.formerName(formerName)})` : "") +
     (props.isConverted ? ` (${t.register.newType})` : "");
-  const old = <del><MemberValue member={member} value={before} titles={titles} isPlain/></del>;
-  const fresh = <ins><MemberValue member={member} value={after} titles={titles} isPlain/></ins>;
+  const old = <del><ColumnValue column={column} value={before} titles={titles} isPlain/></del>;
+  const fresh = <ins><ColumnValue column={column} value={after} titles={titles} isPlain/></ins>;
   if (isAbsent(after))
     return <>{t.records.removed(label)}{!isAbsent(before) && !isSealed(before) && <> ({old})</>}</>;
   if (isSealed(after) && (isSealed(before) || isAbsent(before)))

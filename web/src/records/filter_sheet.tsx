@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// The form that sets the filter of one member.
+// The form that sets the filter of one column.
 import {type Signal, useSignal} from "@preact/signals";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {Draft} from "../forms/draft";
 import {Field, Part} from "../forms/fields";
-import type {Member} from "../registers/members";
+import type {Column} from "../registers/columns";
 import {showValue} from "../registers/titles";
 import {memberOf} from "../state/descriptions";
 import {listDistinct} from "../state/distinct_texts";
@@ -29,14 +29,14 @@ const PAGES_MAX = 4;
 
 type Offer = {values: unknown[]; isComplete: boolean; undecided?: number};
 
-function listFixedValues({declared, choices, isOwner}: Member): unknown[] | undefined {
+function listFixedValues({declared, choices, isOwner}: Column): unknown[] | undefined {
   if (isOwner) return [...organisations.value.keys()];
   return declared.kind === "bool" ? [true, false] : choices;
 }
 
 /** Returns values that records have.  A large collection has more, which a search finds. */
 async function readValues(
-  {name, scope, isDerived}: Member,
+  {name, scope, isDerived}: Column,
   q: string,
   signal: AbortSignal,
 ): Promise<Offer> {
@@ -52,13 +52,13 @@ async function readValues(
   return {values: [...new Set(texts)].sort(compareTexts), isComplete: !next, undecided};
 }
 
-function ValueChoice({member, ticked}: {member: Member; ticked: Signal<unknown[]>}): VNode {
+function ValueChoice({column, ticked}: {column: Column; ticked: Signal<unknown[]>}): VNode {
   const [q, setQ] = useState("");
-  const fixed = listFixedValues(member);
+  const fixed = listFixedValues(column);
   const offer = useQuery(
     [],
     async (signal): Promise<Offer> =>
-      fixed ? {values: fixed, isComplete: true} : readValues(member, q.trim(), signal),
+      fixed ? {values: fixed, isComplete: true} : readValues(column, q.trim(), signal),
     [q.trim()],
   );
   const toggle = (value: unknown): unknown =>
@@ -82,13 +82,13 @@ function ValueChoice({member, ticked}: {member: Member; ticked: Signal<unknown[]
                   onChange={() => toggle(value)}
                 />
                 {fixed ? (
-                  <bdi>{showDirections(showValue(member, value))}</bdi>
+                  <bdi>{showDirections(showValue(column, value))}</bdi>
                 ) : (
                   <Value value={value} />
                 )}
               </label>
             ))}
-            {member.isPrivate && <NotSearched count={undecided} />}
+            {column.isPrivate && <NotSearched count={undecided} />}
             {!fixed && (!isComplete || values.length > OFFERED_MAX) && (
               <p class="hint">{t.register.searchForOthers}</p>
             )}
@@ -99,10 +99,10 @@ function ValueChoice({member, ticked}: {member: Member; ticked: Signal<unknown[]
   );
 }
 
-type Entry = {member: Member; condition: Condition; from: Draft; to: Draft; refers: Draft};
+type Entry = {column: Column; condition: Condition; from: Draft; to: Draft; refers: Draft};
 
-function startEntry(member: Member, {from, to, refers, isEmpty}: Partial<Filter> = {}): Entry {
-  const {name, path, scope, declared, target} = member;
+function startEntry(column: Column, {from, to, refers, isEmpty}: Partial<Filter> = {}): Entry {
+  const {name, path, scope, declared, target} = column;
   const kind = declared.kind !== "any" ? declared.kind : target ? "string" : "int";
   // A bound can lie outside the limits of the column.
   const type = {
@@ -113,10 +113,10 @@ function startEntry(member: Member, {from, to, refers, isEmpty}: Partial<Filter>
   };
   const make = (value: unknown, isOptional: boolean): Draft =>
     new Draft(type, value, {name, path, scope, isOptional});
-  const usual = (from ?? to) === undefined ? listConditions(member)[0] : "range";
+  const usual = (from ?? to) === undefined ? listConditions(column)[0] : "range";
   const condition = isEmpty === undefined ? usual : isEmpty ? "empty" : "notEmpty";
   return {
-    member,
+    column,
     condition,
     from: make(from, true),
     to: make(to, true),
@@ -126,10 +126,10 @@ function startEntry(member: Member, {from, to, refers, isEmpty}: Partial<Filter>
 
 /** Returns nothing if a field shows a fault. */
 function readEntry(
-  {member, condition, from, to, refers}: Entry,
+  {column, condition, from, to, refers}: Entry,
   oneOf: unknown[],
 ): Filter | undefined {
-  const filter = {member: member.name};
+  const filter = {member: column.name};
   switch (condition) {
     case "range":
       if (!from.validate() || !to.validate()) return;
@@ -148,19 +148,19 @@ function readEntry(
 }
 
 type FilterSheetProps = {
-  members: Member[];
-  first: Member;
+  columns: Column[];
+  first: Column;
   filters: Filter[];
   onApply: (filter: Filter) => void;
 };
 
-export function FilterSheet({members, first, filters, onApply}: FilterSheetProps): VNode {
-  const findFilter = ({name}: Member): Filter | undefined =>
+export function FilterSheet({columns, first, filters, onApply}: FilterSheetProps): VNode {
+  const findFilter = ({name}: Column): Filter | undefined =>
     filters.find(({member}) => member === name);
   const [entry, setEntry] = useState(() => startEntry(first, findFilter(first)));
   const ticked = useSignal(findFilter(first)?.oneOf ?? []);
-  const {member, condition} = entry;
-  function choose(other: Member): void {
+  const {column, condition} = entry;
+  function choose(other: Column): void {
     ticked.value = findFilter(other)?.oneOf ?? [];
     setEntry(startEntry(other, findFilter(other)));
   }
@@ -175,10 +175,10 @@ export function FilterSheet({members, first, filters, onApply}: FilterSheetProps
         {(control) => (
           <select
             {...control}
-            value={member.name}
-            onChange={(event) => choose(members[event.currentTarget.selectedIndex])}
+            value={column.name}
+            onChange={(event) => choose(columns[event.currentTarget.selectedIndex])}
           >
-            {members.map(({name, label}) => (
+            {columns.map(({name, label}) => (
               <option value={name}>{label}</option>
             ))}
           </select>
@@ -193,7 +193,7 @@ export function FilterSheet({members, first, filters, onApply}: FilterSheetProps
               setEntry({...entry, condition: event.currentTarget.value as Condition})
             }
           >
-            {listConditions(member).map((one) => (
+            {listConditions(column).map((one) => (
               <option value={one}>{t.register.conditions[one]}</option>
             ))}
           </select>
@@ -208,7 +208,7 @@ export function FilterSheet({members, first, filters, onApply}: FilterSheetProps
       {condition === "refers" && (
         <Part key={entry.refers.id} draft={entry.refers} label={t.register.record} />
       )}
-      {condition === "oneOf" && <ValueChoice key={member.name} member={member} ticked={ticked} />}
+      {condition === "oneOf" && <ValueChoice key={column.name} column={column} ticked={ticked} />}
     </Sheet>
   );
 }

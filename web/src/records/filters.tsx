@@ -3,9 +3,9 @@
 import type {RegisterCondition, RegisterView} from "jotchain/api";
 import type {ListOptions} from "jotchain/types";
 import type {VNode} from "preact";
+import {type Column, isForPeople, withInnerReferences} from "../registers/columns";
 import {isConcealed} from "../registers/concealed";
 import {isReadable} from "../registers/derived";
-import {type Member, isForPeople, withInnerReferences} from "../registers/members";
 import {findPathEnd} from "../registers/paths";
 import {isSimple} from "../registers/served_types";
 import {type Titles, readTitles, showValue} from "../registers/titles";
@@ -19,24 +19,24 @@ import {Button} from "../ui/basics";
 
 export type Condition = "range" | "oneOf" | "refers" | "empty" | "notEmpty";
 
-/** Returns the conditions that suit a member, the most useful one first. */
-export function listConditions(member: Member): Condition[] {
-  const {declared, type, target} = member;
+/** Returns the conditions that suit a column, the most useful one first. */
+export function listConditions(column: Column): Condition[] {
+  const {declared, type, target} = column;
   const byPresence: Condition[] = ["empty", "notEmpty"];
-  if (!isReadable(member) || isConcealed(member) || !isForPeople(member)) return [];
-  if (target) return member.path.length > 1 ? ["refers"] : ["refers", ...byPresence];
-  // A member of an unknown type can have texts or numbers.
+  if (!isReadable(column) || isConcealed(column) || !isForPeople(column)) return [];
+  if (target) return column.path.length > 1 ? ["refers"] : ["refers", ...byPresence];
+  // A column of an unknown type can have texts or numbers.
   if (declared.kind === "any") return ["oneOf", "range", ...byPresence];
-  if (!isSimple(member) || !type.condition) return byPresence;
+  if (!isSimple(column) || !type.condition) return byPresence;
   return [type.condition, ...byPresence];
 }
 
 /** Whether the user can neither filter nor sort by this column, because it is private. */
-export const isHiddenColumn = (members: Member[], name: unknown): boolean =>
-  members.some((one) => one.name === name && one.isPrivate && listConditions(one).length === 0);
+export const isHiddenColumn = (columns: Column[], name: unknown): boolean =>
+  columns.some((one) => one.name === name && one.isPrivate && listConditions(one).length === 0);
 
-export const listFilterable = (members: Member[]): Member[] =>
-  withInnerReferences(members).filter((member) => listConditions(member).length > 0);
+export const listFilterable = (columns: Column[]): Column[] =>
+  withInnerReferences(columns).filter((column) => listConditions(column).length > 0);
 
 export function toWhere(filters: Filter[]): ListOptions["where"] {
   return Object.fromEntries(
@@ -51,9 +51,9 @@ export function toWhere(filters: Filter[]): ListOptions["where"] {
   );
 }
 
-function describeFilter(member: Member, filter: Filter, titles?: Titles): string {
+function describeFilter(column: Column, filter: Filter, titles?: Titles): string {
   const {from, to, oneOf, refers, isEmpty} = filter;
-  const show = (value: unknown): string => showValue(member, value, titles);
+  const show = (value: unknown): string => showValue(column, value, titles);
   const words = t.register.is;
   if (isEmpty !== undefined) return isEmpty ? words.empty() : words.notEmpty();
   if (oneOf) return words.eq(formatList(oneOf.map(show), "disjunction"));
@@ -62,7 +62,7 @@ function describeFilter(member: Member, filter: Filter, titles?: Titles): string
   return to === undefined ? words.ge(show(from)) : words.range(show(from), show(to));
 }
 
-export function describeCondition(member: Member, condition: RegisterCondition): string {
+export function describeCondition(column: Column, condition: RegisterCondition): string {
   const {op, value, variable, days = 0} = condition;
   const words = t.register.is;
   if (op === "empty") return value === false ? words.notEmpty() : words.empty();
@@ -76,7 +76,7 @@ export function describeCondition(member: Member, condition: RegisterCondition):
             variable === "caller" || variable === "now" ? variable : "organisation"
           ]
         : formatList(
-            values.map((one) => showValue(member, one)),
+            values.map((one) => showValue(column, one)),
             "disjunction",
           );
   return words[(["ne", "lt", "le", "gt", "ge"] as const).find((one) => one === op) ?? "eq"](text);
@@ -88,65 +88,65 @@ function describeTest(collection: string, condition: RegisterCondition): string 
     const tests = describeRule(searched, {where});
     return t.register.searches[op === "none" ? op : "some"](labelOf(searched), tests);
   }
-  const member = findPathEnd(collection, path);
-  return `${member.label} ${describeCondition(member, condition)}`;
+  const column = findPathEnd(collection, path);
+  return `${column.label} ${describeCondition(column, condition)}`;
 }
 
 /** Returns the conditions of a right or a view in words. */
 export const describeRule = (collection: string, {where}: {where: RegisterCondition[]}): string =>
   formatList(where.map((condition) => describeTest(collection, condition)));
 
-const Words = ({member, text}: {member: Pick<Member, "label">; text: string}): VNode => (
+const Words = ({column, text}: {column: Pick<Column, "label">; text: string}): VNode => (
   <span>
-    <b>{member.label}</b> <bdi>{showDirections(text)}</bdi>
+    <b>{column.label}</b> <bdi>{showDirections(text)}</bdi>
   </span>
 );
 
-type ConditionProps = {collection: string; members: Member[]; condition: RegisterCondition};
+type ConditionProps = {collection: string; columns: Column[]; condition: RegisterCondition};
 
-function ConditionWords({collection, members, condition}: ConditionProps): VNode {
+function ConditionWords({collection, columns, condition}: ConditionProps): VNode {
   const {collection: searched, op, member: name = ""} = condition;
   if (searched)
     return (
       <Words
-        member={{label: labelOf(searched)}}
+        column={{label: labelOf(searched)}}
         text={t.register.matching[op === "none" ? op : "some"]}
       />
     );
-  const member = members.find((one) => one.name === name) ?? findPathEnd(collection, name);
-  return <Words member={member} text={describeCondition(member, condition)} />;
+  const column = columns.find((one) => one.name === name) ?? findPathEnd(collection, name);
+  return <Words column={column} text={describeCondition(column, condition)} />;
 }
 
 type ChipsProps = {
-  members: Member[];
+  columns: Column[];
   filters: Filter[];
   view?: RegisterView;
-  onEdit: (member: Member) => void;
+  onEdit: (column: Column) => void;
   onRemove: (filter: Filter) => void;
 };
 
 /** Shows the conditions of a view, and the user's filters, which can be changed. */
-export function FilterChips({members, filters, view, onEdit, onRemove}: ChipsProps): VNode | null {
+export function FilterChips({columns, filters, view, onEdit, onRemove}: ChipsProps): VNode | null {
   const chosen = Object.fromEntries(filters.map(({member, refers}) => [member, refers]));
-  const titles = useQuery([], (signal) => readTitles(members, [chosen], {signal}), [chosen]).data;
-  const find = (name: unknown): Member[] => members.filter((one) => one.name === textOf(name));
+  const titles = useQuery([], (signal) => readTitles(columns, [chosen], {signal}), [chosen]).data;
+  const find = (name: unknown): Column[] => columns.filter((one) => one.name === textOf(name));
   if (!filters.length && !view?.where.length) return null;
   return (
     <ul class="chips" aria-label={t.register.filters}>
       {view?.where.map((condition) => (
         <li class="fixed">
-          <ConditionWords collection={view.table} members={members} condition={condition} />
+          <ConditionWords collection={view.table} columns={columns} condition={condition} />
         </li>
       ))}
       {filters.flatMap((filter) =>
-        find(filter.member).map((member) => (
-          <li key={member.name}>
-            <Button onClick={() => onEdit(member)}>
-              <Words member={member} text={describeFilter(member, filter, titles)} />
+        find(filter.member).map((column) => (
+          <li key={column.name}>
+            <Button onClick={() => onEdit(column)}>
+              <Words column={column} text={describeFilter(column, filter, titles)} />
             </Button>
             <Button
               icon="close"
-              label={t.register.removeFilter(member.label)}
+              label={t.register.removeFilter(column.label)}
               onClick={() => onRemove(filter)}
             />
           </li>

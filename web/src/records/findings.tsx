@@ -2,8 +2,8 @@
 // Shows what the node has found out about the sign-offs and the private values of a record.
 import type {Fate, Row, Signature, Version} from "jotchain/types";
 import type {VNode} from "preact";
-import {columnOf} from "../registers/columns";
 import {labelIn, scopeOfCollection} from "../registers/scope";
+import {columnOf} from "../registers/served_columns";
 import {describeCollection, hasHistory, memberOf} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en/register";

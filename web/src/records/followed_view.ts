@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // A saved view or a link can be older than a change of the register.
-import {listFilterable} from "./filters";
-import {columnOf, isReplaced} from "../registers/columns";
-import type {Member} from "../registers/members";
+import type {Column} from "../registers/columns";
+import {columnOf, isReplaced} from "../registers/served_columns";
 import type {Filter, View} from "../state/list_views";
+import {listFilterable} from "./filters";
 
-/** Returns undefined unless the type of the member clearly has this value. */
-function convertValue({declared: {kind}, choices, target}: Member, value: unknown): unknown {
+/** Returns undefined unless the type of the column clearly has this value. */
+function convertValue({declared: {kind}, choices, target}: Column, value: unknown): unknown {
   const text = String(value);
   if (choices) return choices.includes(text) ? text : undefined;
   if (kind === "int") return /^-?\d{1,15}$/.test(text) ? Number(text) : undefined;
@@ -16,16 +16,16 @@ function convertValue({declared: {kind}, choices, target}: Member, value: unknow
   return target ? undefined : text;
 }
 
-/** Returns undefined if the new member cannot have the condition. */
-function convertFilter(filter: Filter, member: Member): Filter | undefined {
+/** Returns undefined if the new column cannot have the condition. */
+function convertFilter(filter: Filter, column: Column): Filter | undefined {
   const convert = (value: unknown): unknown =>
-    value === undefined ? value : convertValue(member, value);
+    value === undefined ? value : convertValue(column, value);
   const {from, to, oneOf, refers} = filter;
   const values = [from, to, ...(oneOf ?? [])].filter((value) => value !== undefined);
-  if ((refers && !member.target) || values.map(convert).includes(undefined)) return undefined;
+  if ((refers && !column.target) || values.map(convert).includes(undefined)) return undefined;
   return {
     ...filter,
-    member: member.name,
+    member: column.name,
     from: convert(from),
     to: convert(to),
     oneOf: oneOf?.map(convert),
@@ -33,16 +33,16 @@ function convertFilter(filter: Filter, member: Member): Filter | undefined {
 }
 
 /** Returns the view with the present names of its columns, and the filters that cannot follow. */
-export function followColumns(collection: string, view: View, members: Member[]): [View, Filter[]] {
+export function followColumns(collection: string, view: View, columns: Column[]): [View, Filter[]] {
   const follow = (name: string): string => columnOf(collection, name);
-  // The list has both members of a column whose type is changing.
+  // While a type is changing, the list has the old column and the new one.
   const followPart = (text: string): string =>
     text.replace(/\w+$/, (name) => (isReplaced(collection, name) ? name : follow(name)));
-  const filterable = listFilterable(members);
+  const filterable = listFilterable(columns);
   const filters = view.filters.map((filter) => {
     if (filter.isErased) return undefined;
-    const member = filterable.find(({name}) => name === followPart(filter.member));
-    return member?.name === filter.member ? filter : member && convertFilter(filter, member);
+    const column = filterable.find(({name}) => name === followPart(filter.member));
+    return column?.name === filter.member ? filter : column && convertFilter(filter, column);
   });
   const followed = {
     ...view,

@@ -4,12 +4,12 @@ import {isSealed} from "jotchain";
 import type {Version} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {useState} from "preact/hooks";
+import {isEmptyList} from "../registers/arguments";
+import {isForPeople, isTechnical, listColumns} from "../registers/columns";
+import {nameStepBetween} from "../registers/rights";
 import {
   findLineage, joinColumns, listConverted, listStoredDefaults, withoutNumber,
-} from "../registers/columns";
-import {isForPeople, isTechnical, listMembers} from "../registers/members";
-import {nameStepBetween} from "../registers/rights";
-import {isEmptyList} from "../registers/arguments";
+} from "../registers/served_columns";
 import {type Titles, readTitles} from "../registers/titles";
 import {
   describeAction, describeCollection, hasHistory, hasPrivate, memberOf,
@@ -55,7 +55,7 @@ export async function readVersions(
   return versions;
 }
 
-function usePrivateMembers(collection: string) {
+function usePrivateColumns(collection: string) {
   const {data} = useQuery([collection], () => client.collections());
   const members = data?.find(({name}) => name === collection)?.members ?? [];
   return members.filter((member) => member.private).map(({name}) => name);
@@ -79,7 +79,7 @@ export function compareVersions(collection: string, older: unknown, newer: unkno
     .map((former) => withoutNumber(collection, former)).at(0);
   const [from, to] = [older, newer].map((value) => joinColumns(collection, value));
   const converted = listConverted(collection, older, newer);
-  return findDifferences(from, to, listMembers(collection), converted)
+  return findDifferences(from, to, listColumns(collection), converted)
     .filter((one) => isContent(one) && !isByContract(one))
     .map((one) => ({...one, formerName: findFormerName(one.name)}));
 }
@@ -95,14 +95,14 @@ function Entry({collection, version, older, privateNames, titles, hasDetails, ch
   const differences = compareVersions(collection, older, value);
   const isErasure = actions.some((action) => describeAction(action.name)?.verb === "erase");
   const isKept = hasHistory(collection) && !isErasure;
-  const hasOldSecret = !isKept && differences.some(({name, member, before}) =>
-    (member.isPrivate || privateNames.includes(name)) &&
+  const hasOldSecret = !isKept && differences.some(({name, column, before}) =>
+    (column.isPrivate || privateNames.includes(name)) &&
     before !== undefined && !isSealed(before) && !isEmptyList(before));
   // A conversion to a public status looks like a step from the first state.
   const isStep = actions.length === 1 && describeAction(actions[0].name)?.verb === "update" &&
     differences.length === 1 && memberOf(older, differences[0].name) !== undefined;
   const label = isStep && nameStepBetween(collection, older, value) || nameActions(version);
-  const shown = differences.filter(({member}) => hasDetails || (isForPeople(member) && !isTechnical(member)));
+  const shown = differences.filter(({column}) => hasDetails || (isForPeople(column) && !isTechnical(column)));
   const words = value === undefined ? t.records.deletedRecord
     : older === undefined ? t.records.added
     : shown.length ? <DifferencesInWords differences={shown} titles={titles}/>
@@ -142,10 +142,10 @@ export function History({collection, id, offer}: HistoryProps) {
   const query = useQuery([collection], async (signal) => {
     const versions = await readVersions(collection, id, count + 1);
     const records = versions.map(({value}) => joinColumns(collection, value));
-    return {versions, titles: await readTitles(listMembers(collection), records, {signal})};
+    return {versions, titles: await readTitles(listColumns(collection), records, {signal})};
   }, [id, count]);
   const [hasDetails, setDetails] = useState(false);
-  const privateNames = usePrivateMembers(collection);
+  const privateNames = usePrivateColumns(collection);
   const years = describeCollection(collection).history_years;
   return <section>
     <div class="between">

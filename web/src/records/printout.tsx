@@ -6,7 +6,7 @@ import {useLayoutEffect, useRef} from "preact/hooks";
 import {t} from "../texts";
 import "../texts/en/transfer";
 import {formatDay} from "../texts/format";
-import type {Column} from "../ui/table";
+import type {TableColumn} from "../ui/table";
 import {readMatches} from "./matches";
 
 export const PRINTED_ROWS_MAX = 5000;
@@ -22,7 +22,7 @@ export type PrintedGroup<V> = {label: Children; rows: Row<V>[]; totals: Children
 
 type Props<V> = {
   rows: Row<V>[];
-  columns: Column<V>[];
+  columns: TableColumn<V>[];
   caption?: string;
   /** Together, they have all rows. */
   groups?: PrintedGroup<V>[];
@@ -31,7 +31,7 @@ type Props<V> = {
   isPrinting?: boolean;
 };
 
-const Line = <V,>(props: {columns: Column<V>[]; cells: Children[]; class?: string}): VNode => (
+const Line = <V,>(props: {columns: TableColumn<V>[]; cells: Children[]; class?: string}): VNode => (
   <tr class={props.class}>
     {props.columns.map((column, index) => (
       <td class={column.class} data-name={column.title}>

@@ -13,7 +13,7 @@ import {t} from "../texts";
 import "../texts/en/audit";
 import {formatNumber, labelOf, showDirections} from "../texts/format";
 import {Note} from "../ui/basics";
-import {type Column, Table} from "../ui/table";
+import {Table, type TableColumn} from "../ui/table";
 import {Loaded} from "../widgets/loaded";
 import {Affiliation} from "../widgets/values";
 import {labelColumns} from "./column_labels";
@@ -131,7 +131,7 @@ function nameColumns({collection = "", columns}: Read): string {
 const makeTimeFormat = (): Intl.DateTimeFormat =>
   new Intl.DateTimeFormat(t.locale, {dateStyle: "medium", timeStyle: "short", timeZone: "UTC"});
 
-export const makeReadColumns = ({offset}: ReadLog, isPlain = false): Column<Read>[] => [
+export const makeReadColumns = ({offset}: ReadLog, isPlain = false): TableColumn<Read>[] => [
   {
     title: t.audit.time,
     cell: ({value}) =>

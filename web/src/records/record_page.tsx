@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-// One record of any collection: its members, what refers to it, its actions and its history.
+// One record of any collection: its columns, what refers to it, its actions and its history.
 import type {CellStates, Collection, Row, Version} from "jotchain/types";
 import type {VNode} from "preact";
 import {describeNeed} from "../forms/missing_rights";
 import {StoredReaders, listFurtherReaders} from "../forms/readers";
 import {describeRefusal, isAboutOwner} from "../forms/refusals";
 import {findCreate, revisionOf, takesRevision} from "../forms/revisions";
-import {columnOf} from "../registers/columns";
+import {type Column, toCurrentForm} from "../registers/columns";
 import {isStoredPrivately} from "../registers/derived";
 import {listLinksTo} from "../registers/links";
-import {type Member, toCurrentForm} from "../registers/members";
 import {fitsStep, identifyStep, joinSteps, listSteps} from "../registers/rights";
 import {commentOfCollection} from "../registers/scope";
+import {columnOf} from "../registers/served_columns";
 import {type Titles, makeTitle, readTitles} from "../registers/titles";
 import {listRecordTopics, listTitleTopics} from "../registers/topics";
 import {applyStates} from "../state/cells";
@@ -35,13 +35,14 @@ import {Badge, RecordBadge} from "../widgets/values";
 import {type TitledRecord, openActionOn} from "./action_sheets";
 import type {RecordAdditions} from "./additions";
 import {CertifyButton} from "./certify_button";
+import {ArrangedFacts, ColumnFacts, Comment, isOrdinary} from "./column_facts";
 import {CorrectSheet} from "./correct";
 import {AsOfButton} from "./days";
 import {isErasedValue, readRemaining} from "./erasure/fates";
 import type {Signatures} from "./findings";
 import {History} from "./history";
 import {InviteButton} from "./invite_button";
-import {ArrangedFacts, Comment, MemberFacts, isOrdinary} from "./member_facts";
+import {Referring, hasChoices} from "./linked/referring";
 import {MissingRecord} from "./missing_record";
 import {
   type Offer,
@@ -53,14 +54,13 @@ import {
   useOffers,
 } from "./offers";
 import {ReadingNote} from "./reading_note";
-import {Referring, hasChoices} from "./linked/referring";
 import {openRestore} from "./restore_sheet";
 import {LockNote, SignOffs} from "./sign_offs";
 
 type Props = {
   collection: string;
   id: string;
-  members: Member[];
+  columns: Column[];
   listed: Collection[];
   add?: (row: Row<unknown>) => RecordAdditions;
 };
@@ -78,7 +78,7 @@ type Found = CellStates & {
 };
 
 async function readFound(
-  {collection, id, members}: Props,
+  {collection, id, columns}: Props,
   signal: AbortSignal,
 ): Promise<Found | null> {
   const reading = readRecord(collection, id, {signal});
@@ -91,7 +91,7 @@ async function readFound(
       ...shown,
       stored: stored?.value,
       signatures: shown.sign_offs,
-      titles: await readTitles(members, [shown.value], {signal}),
+      titles: await readTitles(columns, [shown.value], {signal}),
     };
   const versions = await readRemaining(collection, id);
   if (!versions.length) return null;
@@ -102,7 +102,7 @@ async function readFound(
     height: versions[0].height,
     isDeleted: true,
     isErased: versions.every(({fates = []}) => fates.every(isErasedValue)),
-    titles: await readTitles(members, [value], {signal}),
+    titles: await readTitles(columns, [value], {signal}),
   };
 }
 
@@ -190,7 +190,7 @@ function describeLastValues({collection, isErased}: Props & Found): string {
 }
 
 function Record(props: Props & Found): VNode {
-  const {collection, id, members, listed, value, stored, height, titles} = props;
+  const {collection, id, columns, listed, value, stored, height, titles} = props;
   const exists = !props.isDeleted;
   // Only the key and the owner of a deleted record are used, and they are public.
   const record = {
@@ -217,13 +217,13 @@ function Record(props: Props & Found): VNode {
     <OfferButton key={identifyOffer(offer)} {...{offer, record, value}} />
   );
   const links = listLinksTo(collection, listed).filter(
-    ({member}) => !omitted.includes(member.scope.name),
+    ({column}) => !omitted.includes(column.scope.name),
   );
   const showLinked = (some: typeof links): VNode => (
     <Referring record={record} links={some} derived={props.derived} />
   );
-  const shows = (member: Member): boolean =>
-    isOrdinary(member) && !omitted.some((name) => columnOf(collection, name) === member.name);
+  const shows = (column: Column): boolean =>
+    isOrdinary(column) && !omitted.some((name) => columnOf(collection, name) === column.name);
   const mayRestore = exists
     ? usable.some(({called, step}) => !step && takesRevision(called))
     : value !== undefined &&
@@ -269,7 +269,7 @@ function Record(props: Props & Found): VNode {
       {owner && (
         <Note kind="lock" title={t.readers.belongsTo(showDirections(nameOrganisation(owner)))} />
       )}
-      {members.some(isStoredPrivately) && <ReadingNote collection={collection} />}
+      {columns.some(isStoredPrivately) && <ReadingNote collection={collection} />}
       <StoredReaders stored={stored} />
       {exists && <LockNote collection={collection} value={value} />}
       {added.notes}
@@ -281,7 +281,7 @@ function Record(props: Props & Found): VNode {
             </Note>
             {value !== undefined && (
               <section>
-                <MemberFacts {...props} />
+                <ColumnFacts {...props} />
               </section>
             )}
           </div>
@@ -295,7 +295,7 @@ function Record(props: Props & Found): VNode {
             >
               <Unavailable offers={offers} record={record} />
             </ArrangedFacts>
-            <SignOffs {...{record, members, value, titles, offers}} signatures={props.signatures} />
+            <SignOffs {...{record, columns, value, titles, offers}} signatures={props.signatures} />
             {added.sections}
             {showLinked(links.filter((link) => !hasChoices(link)))}
           </div>
@@ -307,7 +307,7 @@ function Record(props: Props & Found): VNode {
             id={id}
             offer={(version) => mayRestore && <RestoreButton record={record} version={version} />}
           />
-          {maySeeReads() && members.some(isStoredPrivately) && (
+          {maySeeReads() && columns.some(isStoredPrivately) && (
             <Button class="unprinted" href={linkTo("reads", collection, id)}>
               {t.reads.link}
             </Button>
@@ -319,13 +319,13 @@ function Record(props: Props & Found): VNode {
 }
 
 export function RecordPage(props: Props): VNode {
-  const {collection, id, members} = props;
+  const {collection, id, columns} = props;
   const change = findChange(collection, id);
   // The erasure of a deleted record changes no record, so no event tells of it.
   const query = useQuery(
     [
       ...listRecordTopics(collection, id),
-      ...listTitleTopics(members),
+      ...listTitleTopics(columns),
       ...(hasPrivate(collection) ? [":values"] : []),
     ],
     (signal) => readFound(props, signal),

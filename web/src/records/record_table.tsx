@@ -12,7 +12,7 @@ import {t} from "../texts";
 import "../texts/en/register";
 import {Button, Empty} from "../ui/basics";
 import {readShortcut} from "../ui/keyboard";
-import {type Column, Pager, SearchField, Table} from "../ui/table";
+import {Pager, SearchField, Table, type TableColumn} from "../ui/table";
 import {Loaded} from "../widgets/loaded";
 import {openDialog} from "../widgets/sheet";
 import {NotSearched} from "../widgets/values";
@@ -61,7 +61,7 @@ export const listTickedExports = (
 
 export type RecordTableProps<V> = {
   collection: string;
-  columns: Column<V>[];
+  columns: TableColumn<V>[];
   searchLabel: string;
   where?: ListOptions["where"];
   /** The order at the beginning. */

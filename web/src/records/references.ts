@@ -5,19 +5,19 @@ import type {Mentions} from "jotchain/api";
 import {apiPath} from "jotchain/transport";
 import type {Collection, RecordName, Row} from "jotchain/types";
 import {
+  type Column,
+  listColumns,
+  listReferences,
+  toCurrentForm,
+  withInnerReferences,
+} from "../registers/columns";
+import {
   columnOf,
   findColumn,
   joinColumns,
   listFormerNames,
   listReplaced,
-} from "../registers/columns";
-import {
-  type Member,
-  listMembers,
-  listReferences,
-  toCurrentForm,
-  withInnerReferences,
-} from "../registers/members";
+} from "../registers/served_columns";
 import {applyStates} from "../state/cells";
 import {certificateKinds} from "../state/certificates";
 import {describeCollection, memberOf} from "../state/descriptions";
@@ -50,13 +50,13 @@ const KEYS_PER_REQUEST = 200,
 
 export const idOf = ({collection, key}: RecordName): string => `${collection}/${key}`;
 
-function listReferringMembers(collection: string, listed: Collection[]): Member[] {
+function listReferringColumns(collection: string, listed: Collection[]): Column[] {
   const kind = certificateKinds.value.find(({issued}) => issued === collection);
-  const members = listMembers(collection, listed);
-  if (!kind) return members.filter(({isPrivate}) => !isPrivate);
-  return members
+  const columns = listColumns(collection, listed);
+  if (!kind) return columns.filter(({isPrivate}) => !isPrivate);
+  return columns
     .filter(({name}) => name === "record")
-    .map((member) => Object.assign(member, {target: kind.collection}));
+    .map((column) => Object.assign(column, {target: kind.collection}));
 }
 
 /* oxlint-disable no-await-in-loop -- each step needs the last one, or would flood the node */
@@ -71,7 +71,7 @@ export class ReferenceSearch {
   /** The first of the persons. */
   readonly person: RecordName;
   #keys: Set<string>;
-  #members: Map<string, Member[]>;
+  #members: Map<string, Column[]>;
 
   constructor(
     persons: RecordName[],
@@ -82,7 +82,7 @@ export class ReferenceSearch {
     this.limit = FOLLOWED_MAX * persons.length;
     this.#keys = new Set(persons.map(({key}) => key));
     this.#members = new Map(
-      collections.map(({name}) => [name, listReferringMembers(name, collections)]),
+      collections.map(({name}) => [name, listReferringColumns(name, collections)]),
     );
   }
 
@@ -129,8 +129,8 @@ export class ReferenceSearch {
   listTargets(collection: string, stored: unknown): RecordName[] {
     const value = toCurrentForm(collection, joinColumns(collection, stored));
     return (this.#members.get(collection) ?? [])
-      .flatMap((member) =>
-        listReferences(member, memberOf(value, columnOf(collection, member.name))),
+      .flatMap((column) =>
+        listReferences(column, memberOf(value, columnOf(collection, column.name))),
       )
       .map(([target, key]) => ({collection: target, key}));
   }

@@ -12,6 +12,17 @@ import {
   revisionOf,
   warnOfFormerReaders,
 } from "../forms/revisions";
+import {isEmptyList} from "../registers/arguments";
+import {
+  type Column,
+  isRevision,
+  isSignOff,
+  listColumns,
+  renameColumns,
+  toCurrentForm,
+} from "../registers/columns";
+import {isConcealed} from "../registers/concealed";
+import {mayChange} from "../registers/rights";
 import {
   columnOf,
   findColumn,
@@ -19,18 +30,7 @@ import {
   isComputed,
   isReplaced,
   listPredecessors,
-} from "../registers/columns";
-import {isConcealed} from "../registers/concealed";
-import {
-  type Member,
-  isRevision,
-  isSignOff,
-  listMembers,
-  renameMembers,
-  toCurrentForm,
-} from "../registers/members";
-import {mayChange} from "../registers/rights";
-import {isEmptyList} from "../registers/arguments";
+} from "../registers/served_columns";
 import {partsOf, typeOfRecord} from "../registers/served_types";
 import {type Titles, readTitles, showValue} from "../registers/titles";
 import {describeCollection, entriesOf, memberOf} from "../state/descriptions";
@@ -50,7 +50,7 @@ export type Restoration = {
   action: Action;
   /** A sentence for each value that does not come back. */
   lost: string[];
-  /** The members for which the user can give a deleted record a value that it never had. */
+  /** The columns for which the user can give a deleted record a value that it never had. */
   asked: string[];
   /** Says who keeps the private values although the record no longer names them, or is "". */
   warning: string;
@@ -65,9 +65,9 @@ type Values = {shown: unknown; stored: unknown};
 type Earlier = Values & {
   time: number;
   erased: Set<string>;
-  /** The values of members that were removed since, or are being replaced. */
+  /** The values of columns that were removed since, or are being replaced. */
   retired: Map<string, unknown>;
-  /** The members whose columns had a value of an earlier type. */
+  /** The columns that had a value of an earlier type. */
   converted: string[];
 };
 type Task = {called: LedgerFunction; earlier: Earlier; present?: Values; titles: Titles};
@@ -110,11 +110,11 @@ function makeEarlier(
     stored: toCurrentForm(collection, stored),
     time,
     erased,
-    converted: listMembers(collection)
+    converted: listColumns(collection)
       .map(({name}) => name)
-      .filter((name) => hadEarlierType(collection, name, renameMembers(collection, stored))),
+      .filter((name) => hadEarlierType(collection, name, renameColumns(collection, stored))),
     retired: new Map(
-      entriesOf(renameMembers(collection, shown)).filter(
+      entriesOf(renameColumns(collection, shown)).filter(
         ([name]) => removed.includes(name) || isReplaced(collection, name),
       ),
     ),
@@ -130,32 +130,32 @@ async function readPresent(collection: string, key: string): Promise<Values | un
   return shown && stored ? {shown: shown.value, stored: stored.value} : undefined;
 }
 
-/** A private member that was cleared is `[]`. */
-function valueIn(record: unknown, {name, isPrivate, isList}: Member): unknown {
+/** A private column that was cleared is `[]`. */
+function valueIn(record: unknown, {name, isPrivate, isList}: Column): unknown {
   const value = memberOf(record, name);
   return isPrivate && !isList && isEmptyList(value) ? undefined : value;
 }
 
-/** The user may want to enter the value of a removed member elsewhere. */
+/** The user may want to enter the value of a removed column elsewhere. */
 function describeRemoved(collection: string, name: string, value: unknown): string {
   const text = typeof value === "object" ? "" : String(value);
-  const successor = listMembers(collection).find((one) => one.name === columnOf(collection, name));
+  const successor = listColumns(collection).find((one) => one.name === columnOf(collection, name));
   return successor
     ? t.restore.hadOtherType(successor.label, text)
     : t.restore.isRemoved(inWords(name), text);
 }
 
-/** Returns why the earlier value of a member cannot come back, or "". */
-function findLoss(member: Member, {called, earlier, present, titles}: Task): string {
-  const {name, label, isOwner, scope} = member;
-  const value = valueIn(earlier.shown, member);
+/** Returns why the earlier value of a column cannot come back, or "". */
+function findLoss(column: Column, {called, earlier, present, titles}: Task): string {
+  const {name, label, isOwner, scope} = column;
+  const value = valueIn(earlier.shown, column);
   const isTaken = partsOf(typeOfRecord(called)).has(name);
-  const isRequired = isAlwaysStored(scope.name, name) && !member.isPrivate;
+  const isRequired = isAlwaysStored(scope.name, name) && !column.isPrivate;
   if (
     present &&
     (!isTaken ||
       !mayChange(scope.name, name) ||
-      isConcealed(member) ||
+      isConcealed(column) ||
       isReplaced(scope.name, name) ||
       (value === undefined && isRequired) ||
       earlier.converted.includes(name))
@@ -167,7 +167,7 @@ function findLoss(member: Member, {called, earlier, present, titles}: Task): str
       isOwner ? me.value?.organisation : findColumn(scope.name, name)?.stored_default,
     )
       ? ""
-      : t.restore.isReset(label, showValue(member, value, titles));
+      : t.restore.isReset(label, showValue(column, value, titles));
   if (earlier.erased.has(name) && findDigests(memberOf(earlier.stored, name)).length > 0)
     return t.restore.isErased(label);
   return findDigests(value).length > 0 ? t.restore.isUnreadable(label) : "";
@@ -205,7 +205,7 @@ export async function planRestore(
     readPresent(collection, key),
   ]);
   if (present && revision === undefined) throw new Error(t.restore.exists);
-  const titles = await readTitles(listMembers(collection), [earlier.shown, present?.shown]);
+  const titles = await readTitles(listColumns(collection), [earlier.shown, present?.shown]);
   return makeRestoration(collection, titles, earlier, present);
 }
 
@@ -226,7 +226,7 @@ function makeRestoration(
   const called = present ? findUpdate(collection) : findCreate(collection);
   if (!called) throw new Error(t.restore.notAllowed);
   const {removed} = describeCollection(collection);
-  const members = listMembers(collection).filter(
+  const columns = listColumns(collection).filter(
     (one) =>
       !isRevision(one) &&
       !isSignOff(one) &&
@@ -235,13 +235,13 @@ function makeRestoration(
   );
   const task = {called, earlier, present, titles};
   const taken = partsOf(typeOfRecord(called));
-  const differences = members
+  const differences = columns
     .filter((one) => taken.has(one.name) && !findLoss(one, task))
-    .map((member) => ({
-      name: member.name,
-      member,
-      before: valueIn(present?.shown, member),
-      after: valueIn(earlier.shown, member),
+    .map((column) => ({
+      name: column.name,
+      column,
+      before: valueIn(present?.shown, column),
+      after: valueIn(earlier.shown, column),
     }));
   const signOffs = describeCollection(collection).sign_offs.filter((one) =>
     listGivenSignOffs(collection, present?.stored).includes(one)
@@ -249,7 +249,7 @@ function makeRestoration(
       : listGivenSignOffs(collection, earlier.stored).includes(one),
   );
   const lost = [
-    ...members.map((one) => findLoss(one, task)).filter(Boolean),
+    ...columns.map((one) => findLoss(one, task)).filter(Boolean),
     ...[...earlier.retired]
       .filter(([name, value]) => removed.includes(name) && !isEmptyList(value))
       .map(([name, value]) =>

@@ -16,8 +16,8 @@ import {formatTime} from "../texts/format";
 import {Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";
 import type {TitledRecord} from "./action_sheets";
+import {ColumnValue} from "./column_value";
 import {reportFailure} from "./failure";
-import {MemberValue} from "./member_value";
 import {type Restoration, planRestore} from "./restore";
 
 function Changes({plan: {differences, titles}}: {plan: Restoration}): VNode {
@@ -32,15 +32,15 @@ function Changes({plan: {differences, titles}}: {plan: Restoration}): VNode {
         </tr>
       </thead>
       <tbody>
-        {differences.map(({member, before, after}) => (
+        {differences.map(({column, before, after}) => (
           <tr>
-            <th scope="row">{member.label}</th>
+            <th scope="row">{column.label}</th>
             {[...(hasPresent ? [before] : []), after].map((value) => (
               <td>
                 {value === undefined ? (
                   <span class="under">{t.records.empty}</span>
                 ) : (
-                  <MemberValue {...{member, value, titles}} isPlain />
+                  <ColumnValue {...{column, value, titles}} isPlain />
                 )}
               </td>
             ))}

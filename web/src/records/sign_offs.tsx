@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Shows the sign-offs of a record, and gives one.
 import type {RegisterSignOff} from "jotchain/api";
-import {WrongPassphraseError} from "jotchain/errors";
 import {findDigests} from "jotchain/disclosures";
+import {WrongPassphraseError} from "jotchain/errors";
 import type {Row, Signature} from "jotchain/types";
 import type {VNode} from "preact";
 import {useLayoutEffect} from "preact/hooks";
 import {describeFailure} from "../forms/refusals";
 import {revisionOf} from "../forms/revisions";
-import {findColumn} from "../registers/columns";
+import type {Column} from "../registers/columns";
 import {listDerivedLabels} from "../registers/derived";
-import type {Member} from "../registers/members";
+import {findColumn} from "../registers/served_columns";
 import type {Titles} from "../registers/titles";
 import {formatInstant} from "../registers/types/instant";
 import {save} from "../state/changes";
@@ -28,11 +28,11 @@ import {SignedByNode} from "../widgets/held_keys";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {Affiliation} from "../widgets/values";
 import {type TitledRecord, openActionOn} from "./action_sheets";
+import {ColumnFacts} from "./column_facts";
 import {type Signatures, describeUncovered, findSignature} from "./findings";
-import {MemberFacts} from "./member_facts";
 import {type Offer, listGivenSignOffs, nameRecord} from "./offers";
 
-type Shown = {record: TitledRecord; members: Member[]; value: unknown; titles?: Titles};
+type Shown = {record: TitledRecord; columns: Column[]; value: unknown; titles?: Titles};
 
 const nameSigner = ({name}: Signature): string => showDirections(name);
 
@@ -68,10 +68,10 @@ function Confirmation(): VNode {
 function SignSheet({offer, sign, ...shown}: Shown & {offer: Offer; sign: RegisterSignOff}): VNode {
   const {record, value} = shown;
   const {collection, key, title} = record;
-  const isSigned = ({name}: Member): boolean =>
+  const isSigned = ({name}: Column): boolean =>
     !["automatic", "initial", "sign_off"].includes(findColumn(collection, name)?.origin ?? "");
-  const hidden = shown.members.filter(
-    (member) => isSigned(member) && findDigests(memberOf(value, member.name)).length > 0,
+  const hidden = shown.columns.filter(
+    (column) => isSigned(column) && findDigests(memberOf(value, column.name)).length > 0,
   );
   async function submit(form: HTMLFormElement): Promise<void> {
     await confirmSigner(textOf(new FormData(form).get("passphrase")));
@@ -109,7 +109,7 @@ function SignSheet({offer, sign, ...shown}: Shown & {offer: Offer; sign: Registe
         ]}
       />
       <h3>{t.signs.whatIsSigned}</h3>
-      <MemberFacts collection={collection} {...shown} shows={isSigned} />
+      <ColumnFacts collection={collection} {...shown} shows={isSigned} />
       {hidden.length > 0 && (
         <Note kind="warn" title={t.signs.unreadable(formatList(hidden.map(({label}) => label)))} />
       )}

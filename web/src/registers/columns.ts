@@ -1,144 +1,142 @@
 // SPDX-License-Identifier: Apache-2.0
-// The columns of a table, and the names under which records have them.  A change of type gives a
-// column a new member, such as `room_2` for `room`.  People know only the column.
-import type {
-  RegisterChoice,
-  RegisterColumn,
-  RegisterLineage,
-  RegisterTable,
-  RegisterType,
-} from "jotchain/api";
+// The columns of a collection with their types and labels, for tables, filters and records.
+import type {RegisterKind, RegisterProminence, RegisterType} from "jotchain/api";
 import {isObject} from "jotchain/encoding";
-import {describeCollection, memberOf} from "../state/descriptions";
+import type {Collection} from "jotchain/types";
+import {describeCollection, entriesOf, memberOf, textsOf} from "../state/descriptions";
+import {functions} from "../state/network";
+import {compareNames, findTarget, unwrapParameters} from "./arguments";
+import {type Scope, labelIn, rankIn, scopeOfCollection} from "./scope";
+import {findColumn, findPresentName, listStoredDefaults, listStoredTypes} from "./served_columns";
+import {UNKNOWN_TYPE, partsOf} from "./served_types";
+import {typeOf} from "./types";
+import type {ValueType} from "./types/value_type";
 
-/** Finds a column, or a part of one such as `readings.nominal`. */
-export function findColumnIn(
-  table: RegisterTable | undefined,
-  path: string,
-): RegisterColumn | undefined {
-  const search = (columns: RegisterColumn[] = []): RegisterColumn | undefined =>
-    columns.find((one) => one.path === path) ??
-    (columns.length > 0
-      ? search(columns.find((one) => path.startsWith(`${one.path}.`))?.parts)
-      : undefined);
-  return search(table?.columns);
+export type Column = {
+  name: string;
+  label: string;
+  scope: Scope;
+  path: string[];
+  kind: RegisterKind;
+  /** For a list, these three describe its items. */
+  declared: RegisterType;
+  choices?: string[];
+  type: ValueType;
+  isList: boolean;
+  isPrivate: boolean;
+  /** The node computes it for each reader, and sends it beside the record. */
+  isDerived?: boolean;
+  /** The column names the organisation that owns the record. */
+  isOwner: boolean;
+  /** The collection that it refers to. */
+  target?: string;
+  parts: Column[];
+};
+
+export function readColumn(scope: Scope, path: string[], whole = UNKNOWN_TYPE): Column {
+  const name = path.at(-1)!;
+  const declared = whole.items ?? whole;
+  const target = whole.private ? undefined : findTarget(name, declared, scope);
+  const isOwner = path.join() === "owner" && describeCollection(scope.name).owned;
+  return {
+    name,
+    path,
+    scope,
+    declared,
+    target,
+    isOwner,
+    kind: isOwner ? "organisation" : whole.kind,
+    choices: declared.kind === "choice" ? textsOf(declared.choices) : undefined,
+    isList: whole.kind === "list",
+    label: labelIn(scope, path, target),
+    type: typeOf(declared, name, scope),
+    isPrivate: !!(whole.private || declared.private),
+    parts: readColumns(scope, path, partsOf(declared)),
+  };
 }
 
-export const findColumn = (collection: string, path: string): RegisterColumn | undefined =>
-  findColumnIn(describeCollection(collection), path);
+const readColumns = (scope: Scope, parent: string[], types: Map<string, RegisterType>): Column[] =>
+  [...types]
+    .map(([name, type]) => readColumn(scope, [...parent, name], type))
+    .sort((a, b) => rankIn(scope, a.path) - rankIn(scope, b.path) || compareNames(a.name, b.name));
 
-/** Returns the types of the columns that records store, by their names. */
-export function listStoredTypes(collection: string): Map<string, RegisterType> {
-  const {columns, single_value} = describeCollection(collection);
-  const stored = single_value ? [] : columns.filter(({origin}) => origin !== "derived");
-  return new Map(stored.map(({name, type}) => [name, type!]));
-}
-
-export const findChoice = (
-  column: {choices: RegisterChoice[]} | undefined,
-  value: unknown,
-): RegisterChoice | undefined => column?.choices.find((one) => one.value === value);
-
-/** Whether the contract computes the column, and stores the result. */
-export const isComputed = (collection: string, column: string): boolean =>
-  findColumn(collection, column)?.origin === "computed";
-
-/** Whether the contract gives a new record this column: a running key, or a number of the office. */
-export const isGivenNumber = (collection: string, column: string): boolean =>
-  findColumn(collection, column)?.origin === "numbered";
-
-/** Returns the formula of each computed column. */
-export const listFormulas = (collection: string): [string, string][] =>
-  describeCollection(collection)
-    .columns.filter(({origin}) => origin === "computed")
-    .map(({name, formula}) => [name, formula]);
-
-/** Whether the column can no longer be changed, because its values move to a successor. */
-export const isReplaced = (collection: string, column: string): boolean =>
-  !!findColumn(collection, column)?.successor;
-
-export const listReplaced = (collection: string): RegisterColumn[] =>
-  describeCollection(collection).columns.filter(({successor}) => successor);
-
-/** Whether forms no longer offer this choice. */
-export const isRetiredChoice = (collection: string, column: string, value: unknown): boolean =>
-  !!findChoice(findColumn(collection, column), String(value))?.retired;
-
-/** Returns what a stored record shows for the columns that it lacks. */
-export const listStoredDefaults = (collection: string): [string, unknown][] =>
-  describeCollection(collection)
-    .columns.filter((one) => one.stored_default !== undefined)
-    .map((one) => [one.name, one.stored_default]);
-
-export const findLineage = (collection: string, column: string): RegisterLineage | undefined =>
-  describeCollection(collection).lineages.find((one) => one.column === column);
-
-/** Returns the names that the column had before it got its present type, the newest first. */
-export const listPredecessors = (collection: string, column: string): string[] =>
-  findLineage(collection, column)?.predecessors ?? [];
-
-/** Returns the names that any column of the table had before it was renamed. */
-export const listFormerNames = (collection: string): string[] =>
-  describeCollection(collection).lineages.flatMap((one) => one.former_names);
-
-/** Follows a renaming, but no change of type. */
-export const findPresentName = (collection: string, name: string): string =>
-  describeCollection(collection).lineages.find((one) => one.former_names.includes(name))?.column ??
-  name;
-
-/** Returns the newest member of the column that was stored under this name. */
-export const columnOf = (collection: string, stored: string): string =>
-  describeCollection(collection).lineages.find((one) => one.predecessors.includes(stored))
-    ?.column ?? findPresentName(collection, stored);
-
-/** Returns the name under which a record has the value of a column. */
-export const findStoredName = (
-  collection: string,
-  column: string,
-  stored: unknown,
-): string | undefined =>
-  (findLineage(collection, column)?.stored_names ?? [column]).find(
-    (name) => memberOf(stored, name) !== undefined,
+/** Without a contract, an argument with the name of a column probably has its type. */
+function guessType(collection: string, name: string): RegisterType {
+  return (
+    functions.value
+      .filter((one) => one.collections.includes(collection))
+      .map(({parameters}) => partsOf(unwrapParameters(parameters)).get(name))
+      .find(Boolean) ?? UNKNOWN_TYPE
   );
+}
 
-/** Gives a stored record one member for each column.  Its value can have an earlier type. */
-export function joinColumns(collection: string, stored: unknown): unknown {
+/** `listed` is the node's list of collections, which knows the columns that records have. */
+export function listColumns(collection: string, listed: Collection[] = []): Column[] {
+  const scope = scopeOfCollection(collection);
+  const types = listStoredTypes(collection);
+  if (scope.isDescribed) return readColumns(scope, [], types);
+  const stored = listed.find(({name}) => name === collection)?.members ?? [];
+  for (const {name} of stored) if (!types.has(name)) types.set(name, guessType(collection, name));
+  return readColumns(scope, [], types).map((column) => {
+    const isSealed = stored.find(({name}) => name === column.name)?.private ?? column.isPrivate;
+    return {...column, isPrivate: isSealed, target: isSealed ? undefined : column.target};
+  });
+}
+
+/** Also returns a column for a name that the collection does not describe. */
+export const findOrMakeColumn = (columns: Column[], scope: Scope, path: string[]): Column =>
+  columns.find(({name}) => name === path.at(-1)) ?? readColumn(scope, path);
+
+/** The page sends the revision of a record, and its history makes showing it needless. */
+export const isRevision = ({scope, path}: Column): boolean =>
+  scope.isDescribed && path.join() === "revision";
+
+export const prominenceOf = ({scope, path}: Column): RegisterProminence =>
+  findColumn(scope.name, path.join("."))?.prominence ?? "usual";
+export const isMain = (column: Column): boolean => prominenceOf(column) === "main";
+export const isTechnical = (column: Column): boolean => prominenceOf(column) === "technical";
+/** Whether lists and records have a place for the column. */
+export const isForPeople = (column: Column): boolean =>
+  !isRevision(column) && prominenceOf(column) !== "programs";
+
+export const isSignOff = ({scope, path}: Column): boolean =>
+  describeCollection(scope.name).sign_offs.some(({name}) => name === path.join("."));
+
+/** Returns the records that the value of a column refers to, at any depth. */
+export function listReferences(column: Column, value: unknown): [string, string][] {
+  if (Array.isArray(value)) return value.flatMap((item) => listReferences(column, item));
+  if (column.target && typeof value === "string" && value) return [[column.target, value]];
+  return column.parts.flatMap((inner) => listReferences(inner, memberOf(value, inner.name)));
+}
+
+/** Adds the public references inside objects and lists, with names such as `lines.product`. */
+export const withInnerReferences = (columns: Column[]): Column[] =>
+  columns.flatMap((outer) => [
+    outer,
+    ...withInnerReferences(outer.isPrivate || !outer.scope.isDescribed ? [] : outer.parts)
+      .filter(({target}) => target)
+      .map((inner) => ({
+        ...inner,
+        name: inner.path.join("."),
+        label: `${outer.label}: ${inner.label}`,
+      })),
+  ]);
+
+/** Gives the columns of a stored record their present names, as the contract does when it reads. */
+export function renameColumns(collection: string, stored: unknown): unknown {
   if (!isObject(stored)) return stored;
   return Object.fromEntries(
-    Object.keys(stored).map((name) => {
-      const column = columnOf(collection, name);
-      return [column, stored[findStoredName(collection, column, stored) ?? name]];
-    }),
+    Object.entries(stored).map(([name, value]) => [findPresentName(collection, name), value]),
   );
 }
 
-/** Returns the columns whose value has moved to their present member between two versions. */
-export const listConverted = (collection: string, older: unknown, newer: unknown): string[] =>
-  describeCollection(collection)
-    .lineages.filter(({column, predecessors: earlier}) => {
-      const [from, to] = [older, newer].map((one) => findStoredName(collection, column, one));
-      return from && to && earlier.includes(from) && !earlier.includes(to);
-    })
-    .map(({column}) => column)
-    .filter((column) => !describeCollection(collection).removed.includes(column));
-
-/** Whether no stored record lacks the column. */
-export const isAlwaysStored = (collection: string, column: string): boolean =>
-  findColumn(collection, column)?.presence === "always_stored";
-
-/** A check demands a column that has become required, or has changed its type. */
-export const isRequiredByCheck = (collection: string, column: string): boolean =>
-  findColumn(collection, column)?.presence === "required";
-
-export const isRequiredColumn = (collection: string, column: string): boolean =>
-  isAlwaysStored(collection, column) || isRequiredByCheck(collection, column);
-
-/** After a change of type, a record that lacks a required value can go on without it. */
-export const mayStayEmpty = (collection: string, column: string): boolean =>
-  listPredecessors(collection, column).length > 0;
-
-/** Takes the number from a name that a change of type has made. */
-export function withoutNumber(collection: string, name: string): string {
-  const stem = name.replace(/(_\d+)+$/, "");
-  return columnOf(collection, stem) === columnOf(collection, name) ? stem : name;
+/** Lists show this form of a record, and its history shows what was stored. */
+export function toCurrentForm(collection: string, stored: unknown): unknown {
+  if (!isObject(stored)) return stored;
+  const {removed} = describeCollection(collection);
+  return Object.fromEntries(
+    [...listStoredDefaults(collection), ...entriesOf(renameColumns(collection, stored))].filter(
+      ([name]) => !removed.includes(name),
+    ),
+  );
 }

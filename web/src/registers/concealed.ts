@@ -10,8 +10,8 @@ import {
 } from "../state/descriptions";
 import {nameRegister} from "../state/registers";
 import {concealedViews, rights} from "../state/rights";
+import {type Column, listColumns} from "./columns";
 import {isReadable, listInputs, withDerived} from "./derived";
-import {type Member, listMembers} from "./members";
 
 function isLimited(collection: string): boolean {
   const {access = "all"} = rights.value.get(collection)?.read ?? {};
@@ -23,15 +23,15 @@ function isLimited(collection: string): boolean {
 }
 
 /** Whether the user can read this column, or one of its inputs, in no record. */
-export const isConcealed = (member: Member): boolean =>
-  member.isPrivate &&
+export const isConcealed = (column: Column): boolean =>
+  column.isPrivate &&
   hasDeclaredRights() &&
-  (member.isDerived ? listInputs(member) : [member]).some(
+  (column.isDerived ? listInputs(column) : [column]).some(
     (one) => !isReadable(one) && isLimited(one.scope.name),
   );
 
-export const listConcealed = (collection: string): Member[] =>
-  withDerived(collection, listMembers(collection)).filter(isConcealed);
+export const listConcealed = (collection: string): Column[] =>
+  withDerived(collection, listColumns(collection)).filter(isConcealed);
 
 effect(() => {
   concealedViews.value = savedViews.value

@@ -19,7 +19,7 @@ import {
 import {t} from "../texts";
 import "../texts/en/columns";
 import {inWords} from "../texts/format";
-import {findChoice, findColumnIn} from "./columns";
+import {findChoice, findColumnIn} from "./served_columns";
 import {UNKNOWN_TYPE} from "./served_types";
 
 const TOKENS = /"(?:[^"\\]|\\.)*"|!?exists\([\w.]+\)|[A-Za-z_][\w.]*|&&|\|\||[=!<>]=|[()]/g;

@@ -3,8 +3,8 @@
 import type {ListOptions, Row} from "jotchain/types";
 import {isDeclared, memberOf, textOf} from "../state/descriptions";
 import {VALUES_ONLY, listRecords, readRecords} from "../state/records";
-import {type Member, listMembers} from "./members";
-import {findTitles, ignoreUnknown, listTitleMembers} from "./titles";
+import {type Column, listColumns} from "./columns";
+import {findTitles, ignoreUnknown, listTitleColumns} from "./titles";
 
 /** The search of the node follows as many. */
 const REFERENCES_MAX = 2;
@@ -12,8 +12,8 @@ const REFERENCES_MAX = 2;
 /** The first `own` rows match by their own values, and the others only through a reference. */
 export type Matches = {rows: Row<unknown>[]; own: number; total: number; undecided: number};
 
-const hasReference = (members: Member[]): boolean =>
-  members.some((one) => one.target || hasReference(one.members));
+const hasReference = (columns: Column[]): boolean =>
+  columns.some((one) => one.target || hasReference(one.parts));
 
 /** Finds what the search of the table finds.  With `titles: false`, it follows no references. */
 export async function searchRecords(
@@ -21,7 +21,7 @@ export async function searchRecords(
   {titles = true, ...options}: ListOptions & {limit: number},
 ): Promise<Matches> {
   const follows =
-    titles && options.q && isDeclared(collection) && hasReference(listMembers(collection));
+    titles && options.q && isDeclared(collection) && hasReference(listColumns(collection));
   const direct = await listRecords(collection, {...options, sort: "key"});
   const own = direct.records.length;
   // The node logs each row that it sends, so a full list asks only for the total.
@@ -47,7 +47,7 @@ async function readChains(
   signal: AbortSignal,
   depth: number,
 ): Promise<string[][]> {
-  const isPublic = !listTitleMembers(collection).some(({isPrivate}) => isPrivate);
+  const isPublic = !listTitleColumns(collection).some(({isPrivate}) => isPrivate);
   const options = {...VALUES_ONLY, signal, ...(isPublic && {private: false, linked: undefined})};
   const read = await readRecords(collection, keys.filter(Boolean), options).catch(ignoreUnknown);
   const rows = [...(read?.values() ?? [])];
@@ -65,14 +65,14 @@ async function listLinkedTitles(
   signal: AbortSignal,
   depth = 0,
 ): Promise<string[][]> {
-  const members = depth < REFERENCES_MAX && isDeclared(collection) ? listMembers(collection) : [];
-  const columns = await Promise.all(
-    members.flatMap(({name, target}) => {
+  const columns = depth < REFERENCES_MAX && isDeclared(collection) ? listColumns(collection) : [];
+  const columnNames = await Promise.all(
+    columns.flatMap(({name, target}) => {
       const keys = rows.map(({value}) => textOf(memberOf(value, name)));
       return target ? [readChains(target, keys, signal, depth + 1)] : [];
     }),
   );
-  return rows.map((_, at) => columns.flatMap((chains) => chains[at]));
+  return rows.map((_, at) => columnNames.flatMap((chains) => chains[at]));
 }
 
 /** Says for each row what it refers to, such as its holder, unless its title has that already. */

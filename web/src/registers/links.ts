@@ -2,18 +2,18 @@
 // The rows that refer to a record.
 import type {Collection} from "jotchain/types";
 import {listCollections} from "../state/collections";
+import {type Column, listColumns, withInnerReferences} from "./columns";
 import {withDerived} from "./derived";
-import {type Member, listMembers, withInnerReferences} from "./members";
 
-/** `member` is the reference, and `members` are all of its table. */
-export type Link = {members: Member[]; member: Member};
+/** `column` is the reference, and `columns` are all of its table. */
+export type Link = {columns: Column[]; column: Column};
 
 export const listLinksTo = (collection: string, listed?: Collection[]): Link[] =>
   listCollections()
     .filter(({to}) => to[0] === "records")
     .flatMap(({name}) => {
-      const members = withDerived(name, listMembers(name, listed));
-      return withInnerReferences(members)
+      const columns = withDerived(name, listColumns(name, listed));
+      return withInnerReferences(columns)
         .filter(({target}) => target === collection)
-        .map((member) => ({members, member}));
+        .map((column) => ({columns, column}));
     });

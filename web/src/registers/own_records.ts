@@ -4,7 +4,7 @@ import {computed} from "@preact/signals";
 import type {RegisterCondition} from "jotchain/api";
 import {type Description, listDescriptions, memberOf, textOf} from "../state/descriptions";
 import {VALUES_ONLY, readRecords} from "../state/records";
-import {findColumnIn, findPresentName} from "./columns";
+import {findColumnIn, findPresentName} from "./served_columns";
 import {findTitles, ignoreUnknown, showKeyBeside} from "./titles";
 
 const ACCOUNT = "account";

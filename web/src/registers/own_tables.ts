@@ -15,7 +15,7 @@ import {listOwnLinks} from "../state/own_views";
 import {rights} from "../state/rights";
 import {waitingViews} from "../state/waiting";
 import {t} from "../texts";
-import {findColumn} from "./columns";
+import {findColumn} from "./served_columns";
 import {findPublicTarget, partsOf} from "./served_types";
 
 /** Only actions write its rows, and each row is on the page of the record that begins its key. */

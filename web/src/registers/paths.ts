@@ -3,39 +3,39 @@
 import type {RegisterCondition} from "jotchain/api";
 import {describeCollection, isDeclared, savedViews} from "../state/descriptions";
 import {listReadRules} from "../state/rights";
-import {isComputed} from "./columns";
-import {type Member, findMember, listMembers} from "./members";
+import {type Column, findOrMakeColumn, listColumns} from "./columns";
 import {scopeOfCollection} from "./scope";
+import {isComputed} from "./served_columns";
 
 const REFERENCES_MAX = 2;
 
-/** Returns the member of each step, which has its collection in `scope`. */
-export function listPathSteps(collection: string, path: string): Member[] {
+/** Returns the column of each step, which has its collection in `scope`. */
+export function listPathSteps(collection: string, path: string): Column[] {
   let table = collection;
   return path.split(".", REFERENCES_MAX + 1).map((name) => {
-    const member = findMember(listMembers(table), scopeOfCollection(table), [name]);
-    table = member.target ?? "";
-    return member;
+    const column = findOrMakeColumn(listColumns(table), scopeOfCollection(table), [name]);
+    table = column.target ?? "";
+    return column;
   });
 }
 
-const joinSteps = <M extends Member>(references: Member[], last: M): M => ({
+const joinSteps = <M extends Column>(references: Column[], last: M): M => ({
   ...last,
   name: [...references, last].map(({name}) => name).join("."),
   label: [...references, last].map(({label}) => label).join(" → "),
 });
 
-/** Returns the last member of a path, with the name and the label of the whole. */
-export function findPathEnd(collection: string, path: string): Member {
+/** Returns the last column of a path, with the name and the label of the whole. */
+export function findPathEnd(collection: string, path: string): Column {
   const steps = listPathSteps(collection, path);
   return joinSteps(steps.slice(0, -1), steps.at(-1)!);
 }
 
 /** Returns the columns that `list` gives for the collection, and then those behind its references. */
-export function listWithPaths<M extends Member>(
+export function listWithPaths<M extends Column>(
   collection: string,
   list: (table: string) => M[],
-  references: Member[] = [],
+  references: Column[] = [],
 ): M[] {
   const {contract} = describeCollection(collection);
   const own = list(collection);

@@ -15,7 +15,7 @@ import {
 import {singularOf} from "../state/labels";
 import {givenLabels, inWords, labelOf} from "../texts/format";
 import {type Colour, colourOf} from "./choice_colours";
-import {findChoice, findColumn, withoutNumber} from "./columns";
+import {findChoice, findColumn, withoutNumber} from "./served_columns";
 import {readTimeZone} from "./time_zone";
 
 /** The members of a collection, or the arguments of an action. */

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Questions about the type that the node serves for a column or an argument.  Any admin can register
-// a function, so parts can have names such as `__proto__`.
+// Questions about the type that the node serves for a column or an argument.  Any admin can
+// register a function, so parts can have names such as `__proto__`.
 import type {RegisterType} from "jotchain/api";
 import type {FileLimits, LedgerFunction} from "jotchain/types";
 
@@ -32,7 +32,7 @@ export const isSimple = ({kind}: Pick<RegisterType, "kind">): boolean =>
   !["list", "object", "file", "any"].includes(kind);
 
 /** This includes dates and decimals. */
-export const isStoredAsText = (type: RegisterType): boolean =>
+export const isStoredAsText = (type: Pick<RegisterType, "kind">): boolean =>
   isSimple(type) && type.kind !== "int" && type.kind !== "bool";
 
 /** Whether the ledger has only a digest of the value.  A private file keeps a public part. */

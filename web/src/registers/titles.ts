@@ -8,8 +8,8 @@ import {nameOrganisation} from "../state/network";
 import {readRecords} from "../state/records";
 import {traitsOf} from "../state/template";
 import {t} from "../texts";
-import {type Member, isRevision, listMembers, listReferences} from "./members";
 import {titleOf} from "./arguments";
+import {type Column, isRevision, listColumns, listReferences} from "./columns";
 import {labelChoice} from "./scope";
 
 /** By `COLLECTION/KEY`. */
@@ -23,16 +23,16 @@ const PLACEHOLDER = /\{(\w+)\}/g;
 const DEPTH_MAX = 2;
 
 /** Is empty for a value that is not simple, such as a private one that the user cannot read. */
-export function showValue(member: Member, value: unknown, titles?: Titles): string {
+export function showValue(column: Column, value: unknown, titles?: Titles): string {
   if (typeof value === "boolean") return value ? t.common.yes : t.common.no;
   if (typeof value === "number") return String(value);
   if (isFile(value)) return fileDetails(value)?.name ?? "";
   if (typeof value !== "string") return "";
-  if (member.target) return titles?.get(`${member.target}/${value}`) ?? value;
-  if (member.isOwner) return nameOrganisation(value);
-  if (member.choices || (member.isDerived && !member.type.show))
-    return labelChoice(member.scope, member.path, value);
-  return member.type.show?.(value) ?? value;
+  if (column.target) return titles?.get(`${column.target}/${value}`) ?? value;
+  if (column.isOwner) return nameOrganisation(value);
+  if (column.choices || (column.isDerived && !column.type.show))
+    return labelChoice(column.scope, column.path, value);
+  return column.type.show?.(value) ?? value;
 }
 
 /** A key of several parts is stored as a list in JSON, unless that is too long. */
@@ -57,7 +57,7 @@ const patternOfKey = (collection: string): string =>
     .key.map((name) => `{${name}}`)
     .join(" · ");
 
-/** If the user can read no member of the title, the key stands for it. */
+/** If the user can read no column of the title, the key stands for it. */
 export function makeTitle(
   collection: string,
   key: string,
@@ -67,9 +67,9 @@ export function makeTitle(
   const {singular, title} = describeCollection(collection);
   const member = traitsOf(collection).title;
   if (!singular) return (member ? textOf(memberOf(value, member)) : titleOf(value)) || key;
-  const members = listMembers(collection);
+  const columns = listColumns(collection);
   const show = (name: string): string => {
-    const shown = members.find((one) => one.name === name);
+    const shown = columns.find((one) => one.name === name);
     return shown ? showValue(shown, memberOf(value, name), titles) : "";
   };
   const pattern = [title, patternOfKey(collection)].find((one) =>
@@ -81,7 +81,7 @@ export function makeTitle(
   );
 }
 
-/** Returns the title of a row for a place that already shows one of its members. */
+/** Returns the title of a row for a place that already shows one of its columns. */
 export function makeTitleWithout(
   collection: string,
   {key, value, titles}: Row<unknown> & {titles?: Titles},
@@ -91,9 +91,9 @@ export function makeTitleWithout(
   return makeTitle(collection, key, rest, titles).replace(/^[\s,·]+|[\s,·]+$/g, "");
 }
 
-export function listTitleMembers(collection: string): Member[] {
+export function listTitleColumns(collection: string): Column[] {
   const pattern = describeCollection(collection).title + patternOfKey(collection);
-  return listMembers(collection).filter(({name}) => pattern.includes(`{${name}}`));
+  return listColumns(collection).filter(({name}) => pattern.includes(`{${name}}`));
 }
 
 /** A description can name any collection. */
@@ -104,7 +104,7 @@ export function ignoreUnknown(error: unknown): undefined {
 /** Its running number exists only to keep the name private, so it means nothing to a reader. */
 function isTableOfNames(collection: string): boolean {
   const {key, title} = describeCollection(collection);
-  const others = listMembers(collection).filter(
+  const others = listColumns(collection).filter(
     (one) => !key.includes(one.name) && !isRevision(one),
   );
   return (
@@ -121,7 +121,7 @@ async function titleRows(
   options: TitleOptions,
   depth: number,
 ): Promise<string[]> {
-  const used = listTitleMembers(collection);
+  const used = listTitleColumns(collection);
   const titles = await readTitles(
     used,
     rows.map(({value}) => value),
@@ -142,9 +142,9 @@ export const findTitles = (
   signal?: AbortSignal,
 ): Promise<string[]> => titleRows(collection, rows, {signal}, 1);
 
-/** Returns the titles of the records to which these members of some records refer. */
+/** Returns the titles of the records to which these columns of some records refer. */
 export async function readTitles(
-  members: Member[],
+  columns: Column[],
   records: unknown[],
   {kept, ...options}: TitleOptions = {},
   depth = 0,
@@ -153,14 +153,14 @@ export async function readTitles(
     depth > DEPTH_MAX
       ? []
       : records.flatMap((record) =>
-          members.flatMap((member) => listReferences(member, memberOf(record, member.name))),
+          columns.flatMap((column) => listReferences(column, memberOf(record, column.name))),
         );
   const titles: Titles = new Map();
   for (const name of references.map((one) => one.join("/")))
     if (kept?.has(name)) titles.set(name, kept.get(name)!);
   await Promise.all(
     [...new Set(references.map(([target]) => target))].map(async (collection) => {
-      // A member without a description may be a long text, which can be no key.
+      // A column without a description may be a long text, which can be no key.
       const keys = references.flatMap(([target, key]) =>
         target === collection && key.length <= 128 && !titles.has(`${target}/${key}`) ? key : [],
       );

@@ -6,11 +6,11 @@ import {describeCollection, hasPrivate, isDeclared} from "../state/descriptions"
 import type {Topic} from "../state/events";
 import {listReadRules, readsSomeRows} from "../state/rights";
 import {walletId} from "../state/session";
-import {findColumn, listPredecessors} from "./columns";
+import {type Column, listColumns, withInnerReferences} from "./columns";
 import {NEW_DAY, listDerivedTopics} from "./derived";
-import {type Member, listMembers, withInnerReferences} from "./members";
 import {listPathSteps, listReadTables} from "./paths";
-import {listTitleMembers} from "./titles";
+import {findColumn, listPredecessors} from "./served_columns";
+import {listTitleColumns} from "./titles";
 
 /**
  * Says which rows of a table are read: the record of a topic `TABLE/KEY`, rows that refer to such a
@@ -19,7 +19,7 @@ import {listTitleMembers} from "./titles";
 type Reach = "record" | "referring" | "any";
 
 /** Whether the node reports the changes of a row to those who follow the target of this column. */
-function isReported({scope: {name: table}, path, target, isPrivate}: Member): boolean {
+function isReported({scope: {name: table}, path, target, isPrivate}: Column): boolean {
   const column = findColumn(table, path.join("."));
   return (
     !!column &&
@@ -30,8 +30,8 @@ function isReported({scope: {name: table}, path, target, isPrivate}: Member): bo
   );
 }
 
-const listLinks = (table: string): Member[] =>
-  withInnerReferences(listMembers(table)).filter(({target}) => target);
+const listLinks = (table: string): Column[] =>
+  withInnerReferences(listColumns(table)).filter(({target}) => target);
 
 function refersOnlyInPublic(table: string, target: string): boolean {
   const links = listLinks(table).filter((one) => one.target === target);
@@ -141,23 +141,23 @@ class Topics {
     return this;
   }
 
-  addTitles(members: Member[]): this {
-    for (const {target: table} of withInnerReferences(members)) {
+  addTitles(columns: Column[]): this {
+    for (const {target: table} of withInnerReferences(columns)) {
       if (!table || !this.#isFirstVisit(table)) continue;
       this.addSelection(table, [], "any");
-      for (const {name} of listTitleMembers(table)) this.#addColumn(table, name, "any");
-      this.addTitles(listTitleMembers(table));
+      for (const {name} of listTitleColumns(table)) this.#addColumn(table, name, "any");
+      this.addTitles(listTitleColumns(table));
     }
     return this;
   }
 
   addShown(table: string, reach: Reach): this {
     for (const {name} of describeCollection(table).columns) this.#addColumn(table, name, reach);
-    return this.addSelection(table, [], reach).addTitles(listMembers(table));
+    return this.addSelection(table, [], reach).addTitles(listColumns(table));
   }
 }
 
-export const listTitleTopics = (members: Member[]): Topic[] => new Topics().addTitles(members).all;
+export const listTitleTopics = (columns: Column[]): Topic[] => new Topics().addTitles(columns).all;
 
 /** `own` has the user's own records as `TABLE/KEY`. */
 export const listCountTopics = (
@@ -171,7 +171,7 @@ export const listRecordTopics = (table: string, key: string): Topic[] =>
   new Topics().add(`${table}/${key}`).addShown(table, "record").all;
 
 /** Is for the rows whose reference `link` has this key. */
-export const listReferringTopics = (link: Member, key: string): Topic[] =>
+export const listReferringTopics = (link: Column, key: string): Topic[] =>
   new Topics()
     .add(`${link.target}/${key}`)
     .addShown(link.scope.name, isReported(link) ? "referring" : "any").all;

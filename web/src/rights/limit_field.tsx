@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Keeps the changes of a role to the records that it sees.  A private column is converted first.
 import type {JSX} from "preact";
-import {canBePublicChoice, listColumns} from "../designer/columns";
+import {canBePublicChoice, listDeclaredColumns} from "../designer/columns";
 import {Tick} from "../designer/controls";
 import {ConversionSheet} from "../designer/conversion/conversion_sheet";
 import {type TableRights, describeRights, selectRights} from "../members/table_rights";
 import {describePermanence} from "../registers/audience";
-import type {Member} from "../registers/members";
+import type {Column} from "../registers/columns";
 import {findPathEnd} from "../registers/paths";
 import {t} from "../texts";
 import {Button, Note} from "../ui/basics";
@@ -21,10 +21,12 @@ type Props = {
   onReturn: (value: RoleChoices) => void;
 };
 
-function findPrivateColumn(table: string, chosen: RoleChoices): Member | undefined {
+function findPrivateColumn(table: string, chosen: RoleChoices): Column | undefined {
   return listConditionalRules(chosen)
     .flatMap(({where}) => where.map(({member}) => findPathEnd(table, member)))
-    .flatMap(({scope, path}) => listColumns(scope.name).filter(({name}) => name === path[0]))
+    .flatMap(({scope, path}) =>
+      listDeclaredColumns(scope.name).filter(({name}) => name === path[0]),
+    )
     .find(({isPrivate}) => isPrivate);
 }
 
@@ -42,7 +44,7 @@ function Obstacle({table, value, onReturn}: Props): JSX.Element | null {
     (one) => findPathEnd(table, one.member).isPrivate,
   )!;
   function finish(): void {
-    const next = listColumns(scope.name).find((one) => one.label === label);
+    const next = listDeclaredColumns(scope.name).find((one) => one.label === label);
     closeDialog();
     if (next)
       onReturn(followPublicColumn(value, member, member.slice(0, -name.length) + next.name));

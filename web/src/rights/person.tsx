@@ -6,8 +6,8 @@ import {useState} from "preact/hooks";
 import {describeRoles} from "../members/roles";
 import {type TableRights} from "../members/table_rights";
 import {makeColumns} from "../records/columns";
+import {listColumns} from "../registers/columns";
 import {withDerived} from "../registers/derived";
-import {listMembers} from "../registers/members";
 import {toRight, toStep} from "../registers/rights";
 import {hasPrivate, memberOf, textOf} from "../state/descriptions";
 import {type Participant, mayRead} from "../state/network";
@@ -57,8 +57,8 @@ function Records(props: Props): JSX.Element {
     (signal) => listRecords(table, {...options, signal}),
     [options],
   );
-  const members = withDerived(table, listMembers(table));
-  const columns = makeColumns(table, members, {shown: members.map(({name}) => name)});
+  const columns = withDerived(table, listColumns(table));
+  const gridColumns = makeColumns(table, columns, {shown: columns.map(({name}) => name)});
   return (
     <Loaded query={query}>
       {({records, total = 0}) =>
@@ -66,7 +66,7 @@ function Records(props: Props): JSX.Element {
           <p class="under">{t.rights.person.noRecords}</p>
         ) : (
           <>
-            <Table rows={records} columns={columns} scrolls />
+            <Table rows={records} columns={gridColumns} scrolls />
             <Pager offset={offset} total={total} size={PAGE_ROWS} onMove={setOffset} />
           </>
         )

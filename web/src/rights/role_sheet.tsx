@@ -5,7 +5,7 @@ import type {ComponentChildren as Children, JSX} from "preact";
 import {useState} from "preact/hooks";
 import {type ChangeBasis, ChangeSheet} from "../designer/change_sheet";
 import {showWithSource} from "../designer/column_sheets";
-import {isInitial, listColumns} from "../designer/columns";
+import {isInitial, listDeclaredColumns} from "../designer/columns";
 import {Conditions, isCompleteCondition} from "../designer/conditions";
 import {SelectField, TextField, Tick} from "../designer/controls";
 import {toRoleName} from "../members/role_name";
@@ -13,23 +13,23 @@ import {isPowerful} from "../members/roles";
 import {
   type TableRights,
   describeRights,
-  nameColumns,
   listDeclaredTables,
+  nameColumns,
   readTableRights,
   selectRights,
 } from "../members/table_rights";
-import {isComputed, isReplaced} from "../registers/columns";
-import {type Member, isSignOff} from "../registers/members";
+import {type Column, isSignOff} from "../registers/columns";
 import {listWithPaths} from "../registers/paths";
 import {listFirstStates, toRight} from "../registers/rights";
+import {isComputed, isReplaced} from "../registers/served_columns";
 import {describeCollection, hasPrivate} from "../state/descriptions";
 import {isOfEditor} from "../state/editors";
 import {t} from "../texts";
 import {formatList, labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {Sheet, closeDialog} from "../widgets/sheet";
-import {Lines} from "./lines";
 import {LimitField, OwnConditions, canLimit} from "./limit_field";
+import {Lines} from "./lines";
 import {
   type Columns,
   type Reading,
@@ -53,11 +53,11 @@ const toReadingRight = ({columns, where}: Reading): RegisterRight =>
     where: where.map(({values, ...rest}) => ({...rest, value: values}) as RegisterCondition),
   });
 
-const hasPrivatePart = ({isPrivate, members}: Member): boolean =>
-  isPrivate || members.some(hasPrivatePart);
+const hasPrivatePart = ({isPrivate, parts}: Column): boolean =>
+  isPrivate || parts.some(hasPrivatePart);
 
-const listStoredColumns = (table: string): Member[] =>
-  listColumns(table).filter(
+const listStoredColumns = (table: string): Column[] =>
+  listDeclaredColumns(table).filter(
     (one) => !one.isDerived && !isSignOff(one) && !isReplaced(table, one.name),
   );
 
@@ -65,7 +65,7 @@ const covers = (columns: Columns, name: string): boolean =>
   columns === "all" || columns.includes(name);
 
 /** Other roles probably differ from this one only in the value of their condition. */
-function guessTestedColumn(table: string, columns: Member[]): Member {
+function guessTestedColumn(table: string, columns: Column[]): Column {
   const used = listConditionalRules(toRoleChoices(readTableRights(table))).at(0)?.where[0].member;
   return (
     columns.find(({name}) => name === used) ??
@@ -75,7 +75,7 @@ function guessTestedColumn(table: string, columns: Member[]): Member {
 }
 
 type FieldProps<T> = {table: string; value: T; onChange: (value: T) => void};
-type ColumnsProps = Omit<FieldProps<Columns>, "table"> & {all: string; offered: Member[]};
+type ColumnsProps = Omit<FieldProps<Columns>, "table"> & {all: string; offered: Column[]};
 
 const ColumnTicks = ({all, offered, value, onChange}: ColumnsProps): JSX.Element => (
   <>

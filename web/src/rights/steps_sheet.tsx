@@ -4,7 +4,7 @@ import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {ChangeSheet, type ColumnProps} from "../designer/change_sheet";
 import {showWithSource} from "../designer/column_sheets";
-import {canBePublicChoice, listColumns, nameColumn} from "../designer/columns";
+import {canBePublicChoice, listDeclaredColumns, nameColumn} from "../designer/columns";
 import {type Option, SelectField, TextField, Tick} from "../designer/controls";
 import {ConversionNote} from "../designer/conversion/conversion_note";
 import {ConversionSheet} from "../designer/conversion/conversion_sheet";
@@ -13,8 +13,8 @@ import {toRoleName} from "../members/role_name";
 import {isPowerful, listUsedRoles} from "../members/roles";
 import {labelState, readTableRights} from "../members/table_rights";
 import {describePermanence} from "../registers/audience";
-import {findColumn, listReplaced} from "../registers/columns";
-import type {Member} from "../registers/members";
+import type {Column} from "../registers/columns";
+import {findColumn, listReplaced} from "../registers/served_columns";
 import {textOf} from "../state/descriptions";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
@@ -30,7 +30,7 @@ const NEW_ROLE = "+";
 const hasSameStates = (a: Step, b: Step): boolean => a.from === b.from && a.to === b.to;
 
 /** A role that is kept to some records has a statement of its own, but takes the same step. */
-function listSteps({scope, name}: Member): Step[] {
+function listSteps({scope, name}: Column): Step[] {
   const declared = readTableRights(scope.name)
     .steps.filter(({column}) => column === name)
     .flatMap(({from, to, name: label, roles, needs_reason: reason}) =>
@@ -48,7 +48,7 @@ function listSteps({scope, name}: Member): Step[] {
 }
 
 /** The removals come last, because a column without steps loses the rights that belong to them. */
-function planStepEdits(column: Member, before: Step[], after: Step[]): Edit[] {
+function planStepEdits(column: Column, before: Step[], after: Step[]): Edit[] {
   const known = new Set(before.map((step) => JSON.stringify(step)));
   const subject = nameColumn(column);
   const edits: Edit[] = [];
@@ -166,15 +166,15 @@ function StepsSheet({basis, column}: ColumnProps): JSX.Element {
   );
 }
 
-const isReadyForSteps = ({kind, isPrivate}: Member): boolean => kind === "choice" && !isPrivate;
+const isReadyForSteps = ({kind, isPrivate}: Column): boolean => kind === "choice" && !isPrivate;
 
 /** The likeliest status comes first. */
-export function listStatusColumns(table: string): Member[] {
-  const rank = (one: Member): number =>
+export function listStatusColumns(table: string): Column[] {
+  const rank = (one: Column): number =>
     4 * Math.sign(listSteps(one).length) +
     2 * Number(/^sta(t|nd)/i.test(one.label)) +
     Number(one.kind === "choice");
-  return listColumns(table)
+  return listDeclaredColumns(table)
     .filter((one) => canBePublicChoice(one))
     .toSorted((a, b) => rank(b) - rank(a));
 }

@@ -8,9 +8,9 @@ import {
   readTableRights,
   selectRights,
 } from "../members/table_rights";
-import {listFormulas} from "../registers/columns";
 import {findPathEnd} from "../registers/paths";
 import {listFirstStates} from "../registers/rights";
+import {listFormulas} from "../registers/served_columns";
 import {describeCollection} from "../state/descriptions";
 import {type Participant, status} from "../state/network";
 import {t} from "../texts";

@@ -5,10 +5,10 @@ import type {LedgerFunction} from "jotchain/types";
 import {checkFirst} from "../bulk/check";
 import {REASON, findReason} from "../forms/reason";
 import {describeFailure} from "../forms/refusals";
-import {isReplaced, isGivenNumber, isRetiredChoice} from "../registers/columns";
-import {listMembers, withInnerReferences} from "../registers/members";
-import {hasSteps, listFirstStates} from "../registers/rights";
 import {REMOVE_FILES} from "../registers/arguments";
+import {listColumns, withInnerReferences} from "../registers/columns";
+import {hasSteps, listFirstStates} from "../registers/rights";
+import {isGivenNumber, isReplaced, isRetiredChoice} from "../registers/served_columns";
 import {partsOf, takesFiles, typeOfRecord} from "../registers/served_types";
 import {
   type Verb,
@@ -40,7 +40,7 @@ const findAction = (table: string, verb: Verb): LedgerFunction | undefined =>
   });
 
 async function findSamples(table: string): Promise<Samples> {
-  const targets = withInnerReferences(listMembers(table)).flatMap(({target}) => target ?? []);
+  const targets = withInnerReferences(listColumns(table)).flatMap(({target}) => target ?? []);
   const existing = new Map([
     ["wallet", me.value?.id],
     ["organisation", me.value?.organisation ?? [...organisations.value.keys()].at(0)],

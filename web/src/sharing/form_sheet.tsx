@@ -4,16 +4,16 @@ import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {type ChangeBasis, ChangeSheet} from "../designer/change_sheet";
 import {showWithSource} from "../designer/column_sheets";
-import {listColumns} from "../designer/columns";
+import {listDeclaredColumns} from "../designer/columns";
 import {
   ChoicesField as LinesField,
   type Option,
   SelectField,
   TextField,
 } from "../designer/controls";
-import {findColumn} from "../registers/columns";
-import type {Member} from "../registers/members";
+import type {Column} from "../registers/columns";
 import {listWithPaths} from "../registers/paths";
+import {findColumn} from "../registers/served_columns";
 import {memberOf} from "../state/descriptions";
 import {t} from "../texts";
 import {labelOfView} from "../texts/format";
@@ -25,8 +25,8 @@ import {OfferSheet, OfferedColumns, showOfferSheet} from "./offer_sheet";
 const findReference = (path: string): string => path.split(".").slice(0, -1).join(".");
 
 /** Those behind a reference have names such as `holder.name`. */
-const listAskable = (collection: string): Member[] =>
-  listWithPaths(collection, listColumns).filter(
+const listAskable = (collection: string): Column[] =>
+  listWithPaths(collection, listDeclaredColumns).filter(
     ({scope, path}) => findColumn(scope.name, path[0])?.askable,
   );
 
@@ -37,9 +37,11 @@ function AskedColumns({collection, value, onChange}: ColumnsProps): JSX.Element 
   const words = t.outsideForms;
   const [reference, setReference] = useState(value.map(findReference).find(Boolean) ?? "");
   const askable = listAskable(collection);
-  const listBehind = (one: string): Member[] =>
+  const listBehind = (one: string): Column[] =>
     askable.filter(({name}) => findReference(name) === one);
-  const references = listColumns(collection).filter(({name}) => listBehind(name).length > 0);
+  const references = listDeclaredColumns(collection).filter(
+    ({name}) => listBehind(name).length > 0,
+  );
   function follow(next: string): void {
     setReference(next);
     onChange(value.filter((path) => !findReference(path)));

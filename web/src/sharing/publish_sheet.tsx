@@ -5,16 +5,17 @@ import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {type ChangeBasis, ChangeSheet} from "../designer/change_sheet";
 import {showWithSource} from "../designer/column_sheets";
-import {listColumns} from "../designer/columns";
+import {listDeclaredColumns} from "../designer/columns";
 import {Conditions} from "../designer/conditions";
 import {type Option, SelectField, TextField, Tick} from "../designer/controls";
 import {isCompleteEdit} from "../designer/edit_forms";
+import {isPictureColumn} from "../designer/offers/pictures";
 import {type ViewProposal, convertView} from "../designer/propose_view";
 import type {Edit} from "../designer/requests";
-import {isReplaced} from "../registers/columns";
+import type {Column} from "../registers/columns";
 import {readsOtherRecords} from "../registers/derived";
-import type {Member} from "../registers/members";
 import {listWithPaths} from "../registers/paths";
+import {isReplaced} from "../registers/served_columns";
 import {isSimple} from "../registers/served_types";
 import {savedViews} from "../state/descriptions";
 import {t} from "../texts";
@@ -23,7 +24,6 @@ import {labelOf, labelOfView} from "../texts/format";
 import {cleanText} from "../texts/unicode";
 import {Note} from "../ui/basics";
 import {OfferSheet, OfferedColumns, showOfferSheet} from "./offer_sheet";
-import {isPictureColumn} from "../designer/offers/pictures";
 
 /** The list as the user has arranged it. */
 type Start = Omit<ViewProposal, "name" | "group"> & {hasSearch?: boolean};
@@ -31,8 +31,8 @@ type Start = Omit<ViewProposal, "name" | "group"> & {hasSearch?: boolean};
 const listViews = (table: string): RegisterView[] =>
   savedViews.value.filter((view) => view.table === table);
 
-const listPublishable = (table: string): Member[] =>
-  listColumns(table)
+const listPublishable = (table: string): Column[] =>
+  listDeclaredColumns(table)
     .filter(isSimple)
     .filter(
       ({name, kind}) =>
@@ -40,10 +40,10 @@ const listPublishable = (table: string): Member[] =>
     );
 
 /** Behind a reference, only stored columns can be published. */
-const listWithReferenced = (table: string): Member[] =>
+const listWithReferenced = (table: string): Column[] =>
   listWithPaths(table, listPublishable)
     .filter(({name, isDerived}) => !isDerived || !name.includes("."))
-    .concat(listColumns(table).filter(({name}) => isPictureColumn(table, name)));
+    .concat(listDeclaredColumns(table).filter(({name}) => isPictureColumn(table, name)));
 
 /** A private column is published only if the user ticks it. */
 function proposeColumns({collection, columns}: Start, view?: RegisterView): string[] {

@@ -9,7 +9,7 @@ import {RetiringNote} from "../designer/retiring/buttons";
 import type {ListAdditions} from "../records/additions";
 import {
   ColumnsSheet,
-  type TableColumn,
+  type GridColumn,
   addTitles,
   listShownNames,
   makeColumns,
@@ -18,12 +18,12 @@ import {
 import {FilterSheet} from "../records/filter_sheet";
 import {FilterChips, isHiddenColumn, listFilterable, toWhere} from "../records/filters";
 import {ReadingNote} from "../records/reading_note";
-import {columnOf} from "../registers/columns";
+import {type Column, withInnerReferences} from "../registers/columns";
 import {isConcealed} from "../registers/concealed";
 import {isStoredPrivately, listDerivedTopics} from "../registers/derived";
 import {type KeptTitles, useKeptTitles} from "../registers/kept_titles";
-import {type Member, withInnerReferences} from "../registers/members";
 import {commentOfCollection, labelIn, scopeOfCollection} from "../registers/scope";
+import {columnOf} from "../registers/served_columns";
 import {listTitleTopics} from "../registers/topics";
 import {PublishingPrompt} from "../sharing/prompts";
 import {contracts, describeCollection} from "../state/descriptions";
@@ -61,7 +61,7 @@ import {type Worksheet, isPhone, worksheetOf} from "./worksheet";
 
 type Props = {
   collection: string;
-  members: Member[];
+  columns: Column[];
   added: ListAdditions;
   view?: RegisterView;
   own?: OwnView;
@@ -70,28 +70,28 @@ type Change = (part: Partial<View>) => void;
 
 /** An address or a new version of the contract can lack what the user has chosen. */
 function makeList(
-  {collection, members, added, view, own}: Props,
+  {collection, columns, added, view, own}: Props,
   chosen: View,
   kept: KeptTitles,
 ): ShownList {
-  const usual = makeColumns(collection, members, {shown: chosen.columns});
-  const columns: TableColumn[] = [
+  const usual = makeColumns(collection, columns, {shown: chosen.columns});
+  const gridColumns: GridColumn[] = [
     ...(isPhone.value && !chosen.columns ? putTitleLast(collection, usual) : usual),
     ...(added.columns ?? []),
   ];
   const {filters} = chosen;
   const sortable = [
     added.sort,
-    isHiddenColumn(members, view?.sort.replace(/^-/, "")) ? undefined : view?.sort,
-    ...columns.map(({sort}) => sort),
-    ...listGroupings(members).map(({name}) => name),
+    isHiddenColumn(columns, view?.sort.replace(/^-/, "")) ? undefined : view?.sort,
+    ...gridColumns.map(({sort}) => sort),
+    ...listGroupings(columns).map(({name}) => name),
   ].map((one) => one?.replace(/^-/, ""));
   const sort = sortable.includes(chosen.sort.replace(/^-/, "")) ? chosen.sort : "";
   return {
     collection,
-    members,
-    view,
     columns,
+    view,
+    gridColumns,
     filters,
     title: own?.name ?? (view ? labelOfView(view.name) : labelOf(collection)),
     options: {
@@ -101,13 +101,13 @@ function makeList(
       where: toWhere(filters),
       sort: sort.replace(/^-?$/, "$&key"),
     },
-    group: listGroupings(members).some(({name}) => name === chosen.group) ? chosen.group : "",
+    group: listGroupings(columns).some(({name}) => name === chosen.group) ? chosen.group : "",
     totals: findTotals(
-      columns.flatMap(({member}) => member ?? []),
+      gridColumns.flatMap(({column}) => column ?? []),
       chosen.totals,
     ),
     extend: async (rows, signal) =>
-      addTitles(members, (await added.extend?.(rows, signal)) ?? rows, signal, {
+      addTitles(columns, (await added.extend?.(rows, signal)) ?? rows, signal, {
         kept: kept.current,
       }),
   };
@@ -120,7 +120,7 @@ function useRows(sheet: Worksheet, list: ShownList, topics: Topic[]): boolean {
     order,
     list.group && [...list.totals.keys()],
     topics,
-    list.members.map(({name}) => name),
+    list.columns.map(({name}) => name),
     readableCollections.value,
     contracts.value.map(({version}) => version),
   ]);
@@ -135,14 +135,18 @@ function useRows(sheet: Worksheet, list: ShownList, topics: Topic[]): boolean {
 }
 
 /** A column that is added while the table is open appears also among chosen ones. */
-function useNewColumns({collection, members}: ShownList, {columns}: View, change: Change): void {
-  const names = members.filter((member) => !isConcealed(member)).map(({name}) => name);
+function useNewColumns(
+  {collection, columns}: ShownList,
+  {columns: columnNames}: View,
+  change: Change,
+): void {
+  const names = columns.filter((column) => !isConcealed(column)).map(({name}) => name);
   const known = useRef(names);
   useLayoutEffect(() => {
     const earlier = new Set(known.current.flatMap((name) => [name, columnOf(collection, name)]));
     const added = names.filter((name) => !earlier.has(name));
     known.current = names;
-    if (columns && added.length > 0) change({columns: [...columns, ...added]});
+    if (columnNames && added.length > 0) change({columns: [...columnNames, ...added]});
   }, [names.join()]);
 }
 
@@ -183,10 +187,10 @@ function NoRows({list, change, isUndecided}: NoRowsProps): VNode {
 const listOtherFilters = ({filters}: ShownList, {member}: Filter): Filter[] =>
   filters.filter((one) => one.member !== member);
 
-function editFilter(list: ShownList, first: Member, change: Change): void {
+function editFilter(list: ShownList, first: Column, change: Change): void {
   showDialog(
     <FilterSheet
-      members={listFilterable(list.members)}
+      columns={listFilterable(list.columns)}
       first={first}
       filters={list.filters}
       onApply={(filter) => change({filters: [...listOtherFilters(list, filter), filter]})}
@@ -206,16 +210,16 @@ type ToolsProps = {
 };
 
 function Tools({sheet, list, q, change, showColumns, isPlain, children}: ToolsProps): VNode {
-  const {collection, members, filters, view} = list;
-  const filterable = listFilterable(members);
-  const edit = (first: Member): void => editFilter(list, first, change);
+  const {collection, columns, filters, view} = list;
+  const filterable = listFilterable(columns);
+  const edit = (first: Column): void => editFilter(list, first, change);
   const addFilter = (): void =>
-    edit(filterable.find(({name}) => name === sheet.member?.name) ?? filterable[0]);
+    edit(filterable.find(({name}) => name === sheet.column?.name) ?? filterable[0]);
   const chooseColumns = (): void =>
     showDialog(
       <ColumnsSheet
-        {...{collection, members}}
-        first={listShownNames(list.columns)}
+        {...{collection, columns}}
+        first={listShownNames(list.gridColumns)}
         isRemembered={isPlain}
         onChange={showColumns}
       />,
@@ -241,7 +245,7 @@ function Tools({sheet, list, q, change, showColumns, isPlain, children}: ToolsPr
         )}
       </div>
       <FilterChips
-        members={withInnerReferences(members)}
+        columns={withInnerReferences(columns)}
         {...{filters, view}}
         onEdit={edit}
         onRemove={(filter) => change({filters: listOtherFilters(list, filter)})}
@@ -250,8 +254,8 @@ function Tools({sheet, list, q, change, showColumns, isPlain, children}: ToolsPr
   );
 }
 
-function findUsualView({members, added, view, own}: Props): View {
-  if (own) return readOwnView(own, members);
+function findUsualView({columns, added, view, own}: Props): View {
+  if (own) return readOwnView(own, columns);
   return {
     ...FIRST_VIEW,
     sort: view?.sort ?? added.sort ?? "",
@@ -262,31 +266,31 @@ function findUsualView({members, added, view, own}: Props): View {
 
 export function CollectionPage(given: Props): VNode {
   const {collection, added, view, own} = given;
-  const members = given.members.filter(({name}) => !added.omitted?.includes(name));
+  const columns = given.columns.filter(({name}) => !added.omitted?.includes(name));
   const id = own
     ? addressOfOwnView(own).join("/")
     : view
       ? `${collection}/${view.name}`
       : collection;
   useForgetting(id, own);
-  const [chosen, lostFilters] = useView(id, findUsualView({...given, members}), members);
+  const [chosen, lostFilters] = useView(id, findUsualView({...given, columns}), columns);
   const change: Change = (part) => setView(id, {...(views.value.get(id) ?? chosen), ...part});
   const sheet = worksheetOf(id, collection);
   void rights.value; // They say which cells of the list are open.
-  const list = (sheet.list = makeList({...given, members}, chosen, useKeptTitles(members)));
+  const list = (sheet.list = makeList({...given, columns}, chosen, useKeptTitles(columns)));
   useNewColumns(list, chosen, change);
-  function showColumns(columns: string[]): void {
-    if (!view && !own) rememberColumns(collection, members, columns);
-    change({columns});
+  function showColumns(columnNames: string[]): void {
+    if (!view && !own) rememberColumns(collection, columns, columnNames);
+    change({columns: columnNames});
   }
 
   const topics = [
     ...new Set([
       collection,
       "epochs",
-      ...members.flatMap(({target}) => target ?? []),
+      ...columns.flatMap(({target}) => target ?? []),
       ...listDerivedTopics(collection),
-      ...listTitleTopics(members),
+      ...listTitleTopics(columns),
       ...(added.topics ?? []),
     ]),
   ];
@@ -317,7 +321,7 @@ export function CollectionPage(given: Props): VNode {
       >
         <HeadButtons {...{list, added, own}} />
       </Heading>
-      {members.some(isStoredPrivately) && <ReadingNote collection={collection} />}
+      {columns.some(isStoredPrivately) && <ReadingNote collection={collection} />}
       <ConversionNote collection={collection} />
       <RetiringNote collection={collection} />
       <UnfinishedRuns
@@ -375,9 +379,9 @@ export function CollectionPage(given: Props): VNode {
               sort: sort.replace(/^(-?)key$/, "$1"),
               onSort: (next) => change({sort: next}),
             }}
-            onFilter={(member) => editFilter(list, member, change)}
+            onFilter={(column) => editFilter(list, column, change)}
             onHide={(name) =>
-              showColumns(listShownNames(list.columns).filter((one) => one !== name))
+              showColumns(listShownNames(list.gridColumns).filter((one) => one !== name))
             }
             onTotal={(name, kind) => change({totals: new Map(chosen.totals).set(name, kind)})}
             empty={

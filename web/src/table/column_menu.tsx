@@ -9,16 +9,16 @@ import {
   openNewColumn,
 } from "../designer/column_tasks";
 import {listConditions} from "../records/filters";
-import {isRequiredColumn} from "../registers/columns";
-import type {Member} from "../registers/members";
+import type {Column} from "../registers/columns";
+import {isRequiredColumn} from "../registers/served_columns";
 import {t} from "../texts";
 import "../texts/en/columns";
 import {Button, Icon} from "../ui/basics";
 import {Menu} from "../ui/menu";
 import type {ShownList} from "./shown_list";
 
-export const hasColumnMenu = ({columns}: ShownList, column: number): boolean =>
-  !!columns[column]?.member;
+export const hasColumnMenu = ({gridColumns: columns}: ShownList, column: number): boolean =>
+  !!columns[column]?.column;
 
 /** Returns false if the cell has no menu. */
 export function openColumnMenu(cell: Element): boolean {
@@ -28,16 +28,16 @@ export function openColumnMenu(cell: Element): boolean {
 }
 
 type Props = {
-  member: Member;
+  column: Column;
   /** The ascending order of the column, if the user can sort by it. */
   sort?: string;
   onSort: (sort: string) => void;
-  onFilter: (member: Member) => void;
+  onFilter: (column: Column) => void;
   onHide?: (name: string) => void;
 };
 
-function Items({member, sort, onSort, onFilter, onHide}: Props): VNode {
-  const {name, scope} = member;
+function Items({column, sort, onSort, onFilter, onHide}: Props): VNode {
+  const {name, scope} = column;
   const collection = scope.name;
   const tasks = listColumnTasks(collection, name);
   const isRequired = isRequiredColumn(collection, name);
@@ -62,8 +62,8 @@ function Items({member, sort, onSort, onFilter, onHide}: Props): VNode {
           <Button onClick={() => onSort(`-${sort}`)}>{t.column.descending}</Button>
         </>
       )}
-      {listConditions(member).length > 0 && (
-        <Button onClick={() => onFilter(member)}>{t.column.filter}</Button>
+      {listConditions(column).length > 0 && (
+        <Button onClick={() => onFilter(column)}>{t.column.filter}</Button>
       )}
       {onHide && <Button onClick={() => onHide(name)}>{t.column.hide}</Button>}
       {mayChangeColumns(collection) && (
@@ -77,7 +77,7 @@ function Items({member, sort, onSort, onFilter, onHide}: Props): VNode {
 export function ColumnMenu(props: Props): VNode {
   const [isOpen, setOpen] = useState(false);
   return (
-    <Menu class="options" icon="right" name={t.column.menu(props.member.label)} onToggle={setOpen}>
+    <Menu class="options" icon="right" name={t.column.menu(props.column.label)} onToggle={setOpen}>
       {isOpen && <Items {...props} />}
     </Menu>
   );

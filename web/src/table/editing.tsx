@@ -48,7 +48,7 @@ export class Editing {
       collection,
       cursor,
       edits,
-      member,
+      column,
       line: {kind, id, row},
     } = this.sheet;
     if ((kind !== "record" && kind !== "new") || cursor.at.value.column === TICKS) return "";
@@ -56,8 +56,8 @@ export class Editing {
       return t.grid.readOnly.isSent;
     return (
       (this.refusal.value.id === id && !this.rowEdit && this.refusal.value.text) ||
-      explainColumn(collection, !row, member) ||
-      explainValue(member!, row)
+      explainColumn(collection, !row, column) ||
+      explainValue(column!, row)
     );
   }
 
@@ -67,11 +67,12 @@ export class Editing {
     if (!edit) return;
     const {list, cursor} = this.sheet;
     const at = cursor.at.peek();
-    const column = list.columns.findIndex(
-      ({member}) => edit.cells.peek().get(member?.name ?? "") === cell,
+    const columnIndex = list.gridColumns.findIndex(
+      ({column}) => edit.cells.peek().get(column?.name ?? "") === cell,
     );
     if (cell!.isLost) this.close();
-    else if (column >= 0 && column !== at.column) cursor.put({...at, column}, cursor.lineId);
+    else if (columnIndex >= 0 && columnIndex !== at.column)
+      cursor.put({...at, column: columnIndex}, cursor.lineId);
   }
 
   moveTo(position: Position): void {
@@ -88,8 +89,8 @@ export class Editing {
     const {sheet} = this;
     const {kind, id, row} = sheet.line;
     this.remark.value = this.obstacle;
-    if (this.remark.value || !sheet.member || (kind !== "record" && kind !== "new")) return false;
-    const {name} = sheet.member;
+    if (this.remark.value || !sheet.column || (kind !== "record" && kind !== "new")) return false;
+    const {name} = sheet.column;
     const [sent] = sheet.edits.findCell(id, name) ?? [];
     const edit = this.rowEdit ?? sheet.edits.add(this.#startRow());
     const cell = edit.touch(name, sent ? sent.draft.value : memberOf(row?.value, name))!;
@@ -155,13 +156,13 @@ export class Editing {
     edit.isDue = edit.isHeld.value = false;
     edit.seen = row?.value;
     const faulty = validateRow(edit);
-    const column = list.columns.findIndex(
-      ({member}) =>
-        member &&
-        faulty.includes(member.name) &&
-        isSimple(edit.cells.value.get(member.name)!.draft),
+    const columnIndex = list.gridColumns.findIndex(
+      ({column}) =>
+        column &&
+        faulty.includes(column.name) &&
+        isSimple(edit.cells.value.get(column.name)!.draft),
     );
-    if (column >= 0) return column;
+    if (columnIndex >= 0) return columnIndex;
     const isAsBefore = [...edit.cells.value.values()].every((one) =>
       isSame(one.seen, one.draft.value),
     );
@@ -212,7 +213,7 @@ export class Editing {
     } = this.sheet;
     if (row) return new RowEdit(id, findUpdate(collection)!, row);
     const edit = new RowEdit(id, findCreate(collection)!);
-    for (const member of list.members) edit.touch(member.name, findFilterValue(list, member));
+    for (const column of list.columns) edit.touch(column.name, findFilterValue(list, column));
     return edit;
   }
 

@@ -7,7 +7,7 @@ import {carryOver, compareReaders, findNextVersion, findSuccessor} from "../form
 import {makeCellDraft} from "../forms/cells";
 import type {Draft} from "../forms/draft";
 import type {TitledRow} from "../records/columns";
-import {toCurrentForm} from "../registers/members";
+import {toCurrentForm} from "../registers/columns";
 import {scopeOf} from "../registers/scope";
 import {functions} from "../state/network";
 import {walletId} from "../state/session";

@@ -8,7 +8,6 @@ import {useLeaveWarning} from "../state/router";
 import {t} from "../texts";
 import "../texts/en/grid";
 import {readShortcut} from "../ui/keyboard";
-import {useClipboard} from "./paste/clipboard";
 import {Editing} from "./editing";
 import {skipControls, useFocus} from "./focus";
 import {renderBody} from "./grid_body";
@@ -17,6 +16,7 @@ import {handleKey} from "./keys";
 import {HEADER} from "./lines";
 import {makeMouseHandlers} from "./mouse";
 import {HeaderLine, type HeaderProps, TotalsLine, type TotalsProps} from "./other_lines";
+import {useClipboard} from "./paste/clipboard";
 import {explainColumn, explainRecord} from "./read_only";
 import type {Columns, LineProps} from "./record_line";
 import {chooseSummary} from "./row_summary";
@@ -75,11 +75,11 @@ export function Grid({sheet, list, sorting, totals, onTotal, ...props}: GridProp
   const isEditing = !!editing.editor.value;
   const columns = useMemo((): Columns => {
     const findOpen = (isNew: boolean): boolean[] =>
-      list.columns.map(
-        ({member}) => !isPhone.value && !explainColumn(list.collection, isNew, member),
+      list.gridColumns.map(
+        ({column}) => !isPhone.value && !explainColumn(list.collection, isNew, column),
       );
     return {
-      all: list.columns,
+      all: list.gridColumns,
       isOpen: findOpen(false),
       isOpenIfNew: findOpen(true),
       summary: isPhone.value ? chooseSummary(list) : [],

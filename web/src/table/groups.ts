@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The groups of a list.  The node counts them, and the rows of one are a list with one more filter.
 import type {GroupTotals, ListOptions, Totals} from "jotchain/types";
+import {type Column, isForPeople, isRevision, isSignOff} from "../registers/columns";
 import {isConcealed} from "../registers/concealed";
 import {isReadable} from "../registers/derived";
-import {type Member, isForPeople, isRevision, isSignOff} from "../registers/members";
 import {zoneOf} from "../registers/scope";
 import {isSimple} from "../registers/served_types";
 import {type Titles, readTitles, showValue} from "../registers/titles";
@@ -17,32 +17,32 @@ import {findMidnights, findOffsetOn, regroupLocally} from "./periods";
 import type {ShownList} from "./shown_list";
 
 type Period = "month" | "year";
-export type Grouping = {name: string; label: string; member: Member; period?: Period};
+export type Grouping = {name: string; label: string; column: Column; period?: Period};
 /** `where` selects the rows of the group among those of the list's view and search. */
 export type Group = GroupTotals & {label: string; where: ListOptions["where"]};
 
-export const isDayOrTime = ({kind}: Member): boolean => kind === "date" || kind === "time";
+export const isDayOrTime = ({kind}: Column): boolean => kind === "date" || kind === "time";
 
-/** Whether the node can compare the values of a member for this user. */
-export const isComparable = (member: Member): boolean =>
-  isSimple(member) &&
-  !isRevision(member) &&
-  !isSignOff(member) &&
-  isReadable(member) &&
-  isForPeople(member) &&
-  !isConcealed(member);
+/** Whether the node can compare the values of a column for this user. */
+export const isComparable = (column: Column): boolean =>
+  isSimple(column) &&
+  !isRevision(column) &&
+  !isSignOff(column) &&
+  isReadable(column) &&
+  isForPeople(column) &&
+  !isConcealed(column);
 
-export const listGroupings = (members: Member[]): Grouping[] =>
-  members
+export const listGroupings = (columns: Column[]): Grouping[] =>
+  columns
     .filter(isComparable)
-    .flatMap((member) => [
-      ...(isDayOrTime(member) ? (["month", "year"] as const) : []).map((period) => ({
-        member,
+    .flatMap((column) => [
+      ...(isDayOrTime(column) ? (["month", "year"] as const) : []).map((period) => ({
+        column,
         period,
-        name: `${period}:${member.name}`,
-        label: t.grid.periods[period](member.label),
+        name: `${period}:${column.name}`,
+        label: t.grid.periods[period](column.label),
       })),
-      {member, name: member.name, label: member.label},
+      {column, name: column.name, label: column.label},
     ]);
 
 const findOffset = (): number => -new Date().getTimezoneOffset() || 0;
@@ -66,9 +66,9 @@ export async function readTotals(list: ShownList, signal?: AbortSignal): Promise
   return separateErased(await requestTotals(list, undefined, signal));
 }
 
-export function labelGroup({member, period}: Grouping, value: unknown, titles?: Titles): string {
-  if (value === null) return t.grid.without(member.label);
-  if (period !== "month") return period ? String(value) : showValue(member, value, titles);
+export function labelGroup({column, period}: Grouping, value: unknown, titles?: Titles): string {
+  if (value === null) return t.grid.without(column.label);
+  if (period !== "month") return period ? String(value) : showValue(column, value, titles);
   return new Date(`${value}-01`).toLocaleDateString(t.locale, {
     year: "numeric",
     month: "long",
@@ -77,10 +77,10 @@ export function labelGroup({member, period}: Grouping, value: unknown, titles?: 
 }
 
 /** Returns the last day or second before a month or a year, and the first one after it. */
-function findBounds({member}: Grouping, value: string): object {
-  const isTime = member.kind === "time";
+function findBounds({column}: Grouping, value: string): object {
+  const isTime = column.kind === "time";
   const [begin, end] = findMidnights(value).map(
-    (day) => day.getTime() - (isTime ? findOffsetOn(day, zoneOf(member.scope.name)) * 60_000 : 0),
+    (day) => day.getTime() - (isTime ? findOffsetOn(day, zoneOf(column.scope.name)) * 60_000 : 0),
   );
   function write(time: number): string | undefined {
     const text = new Date(time).toJSON();
@@ -93,7 +93,7 @@ function findBounds({member}: Grouping, value: string): object {
 }
 
 function whereOfGroup({options: {where}}: ShownList, by: Grouping, value: unknown): Group["where"] {
-  const {name} = by.member;
+  const {name} = by.column;
   const condition =
     value === null
       ? {empty: "or_missing"}
@@ -104,7 +104,7 @@ function whereOfGroup({options: {where}}: ShownList, by: Grouping, value: unknow
 }
 
 /** Choices have the order of the source, and names that of the alphabet. */
-function compareGroups({member: {kind, choices, target}}: Grouping, a: Group, b: Group): number {
+function compareGroups({column: {kind, choices, target}}: Grouping, a: Group, b: Group): number {
   if (a.value === null || b.value === null) return Number(a.value === null) || -1;
   if (choices) return choices.indexOf(String(a.value)) - choices.indexOf(String(b.value));
   const isNamed = target || kind === "organisation" || kind === "wallet";
@@ -116,7 +116,7 @@ export async function readGroups(
   list: ShownList,
   signal?: AbortSignal,
 ): Promise<Omit<Totals, "groups"> & {groups: Group[]}> {
-  const by = listGroupings(list.members).find(({name}) => name === list.group)!;
+  const by = listGroupings(list.columns).find(({name}) => name === list.group)!;
   const {groups: counted = [], ...totals} = await requestTotals(list, list.group, signal);
   const readAll = async (offset: number): Promise<GroupTotals[]> =>
     (await requestTotals(list, list.group, signal, offset)).groups ?? [];
@@ -126,12 +126,12 @@ export async function readGroups(
     return {value, count, members};
   }
   const groups =
-    by.period && by.member.kind === "time"
+    by.period && by.column.kind === "time"
       ? await regroupLocally(counted, findOffset(), {readAll, readOne}, zoneOf(list.collection))
       : counted;
   const titles = await readTitles(
-    [by.member],
-    groups.map(({value}) => ({[by.member.name]: value})),
+    [by.column],
+    groups.map(({value}) => ({[by.column.name]: value})),
     {signal},
   );
   return {

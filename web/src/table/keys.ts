@@ -42,8 +42,8 @@ export function selectUpTo(editing: Editing, position: Position): void {
 
 /** Returns the columns of the cursor's row in which the user can type. */
 function listOpenColumns({sheet: {collection, list, line}}: Editing): number[] {
-  return list.columns.flatMap(({member}, column) =>
-    explainColumn(collection, !line.row, member) ? [] : column,
+  return list.gridColumns.flatMap(({column}, columnIndex) =>
+    explainColumn(collection, !line.row, column) ? [] : columnIndex,
   );
 }
 
@@ -60,7 +60,7 @@ function finishRow(editing: Editing, nextColumn?: number): void {
     return move(editing, {line: hasEntries && !isLast ? line + 1 : line, column: next ?? 0});
   }
   move(editing, {line, column: faulty});
-  if (!editing.rowEdit?.cells.value.get(sheet.member!.name)?.theirs) editing.open();
+  if (!editing.rowEdit?.cells.value.get(sheet.column!.name)?.theirs) editing.open();
 }
 
 function finishAllRows(editing: Editing): void {
@@ -136,7 +136,7 @@ function handleSpace(editing: Editing, event: KeyboardEvent, cell: Element): voi
       (rows) => sheet.toggleTicks(rows.map(({key}) => key)),
       reportFailure(sheet.list.title),
     );
-  } else if (sheet.member?.kind === "bool" && editing.open()) {
+  } else if (sheet.column?.kind === "bool" && editing.open()) {
     const {text} = editing.editor.value!.cell.draft;
     text.value = String(text.value !== "true");
     editing.close();

@@ -1,41 +1,41 @@
 // SPDX-License-Identifier: Apache-2.0
 // The arrangement of a list in its address: `?sort=-fee&group=month:day&from.fee=100.00`.
 //
-// Browsers keep addresses.  So an address has no filter of a private member, and no search, which
+// Browsers keep addresses.  So an address has no filter of a private column, and no search, which
 // can be any value.
 import {useLayoutEffect, useMemo} from "preact/hooks";
 import {listConditions} from "../records/filters";
-import {columnOf, listFormerNames} from "../registers/columns";
-import {type Member, findMember, withInnerReferences} from "../registers/members";
+import {followColumns} from "../records/followed_view";
+import {type Column, findOrMakeColumn, withInnerReferences} from "../registers/columns";
+import {columnOf, listFormerNames} from "../registers/served_columns";
 import {describeCollection, itemsOf} from "../state/descriptions";
 import {FIRST_VIEW, type Filter, type View, setView, views} from "../state/list_views";
 import {readQuery, replaceQuery, route} from "../state/router";
-import {followColumns} from "../records/followed_view";
 
-const listPublic = (members: Member[]): Member[] =>
-  withInnerReferences(members).filter((one) => !one.isPrivate && listConditions(one).length > 0);
+const listPublic = (columns: Column[]): Column[] =>
+  withInnerReferences(columns).filter((one) => !one.isPrivate && listConditions(one).length > 0);
 
-const keepPublic = (filters: Filter[], members: Member[]): Filter[] =>
-  filters.filter(({member}) => listPublic(members).some(({name}) => name === member));
+const keepPublic = (filters: Filter[], columns: Column[]): Filter[] =>
+  filters.filter(({member}) => listPublic(columns).some(({name}) => name === member));
 
-export const keepPrivate = (filters: Filter[], members: Member[]): Filter[] =>
+export const keepPrivate = (filters: Filter[], columns: Column[]): Filter[] =>
   filters.filter(
     ({member}) =>
-      members.some(
+      columns.some(
         ({name, scope, isPrivate}) =>
           isPrivate && [member, columnOf(scope.name, member)].includes(name),
-      ) && keepPublic([{member}], members).length === 0,
+      ) && keepPublic([{member}], columns).length === 0,
   );
 
-export function writeView(view: View, members: Member[]): string {
-  const {sort, group, columns, totals, filters} = view;
+export function writeView(view: View, columns: Column[]): string {
+  const {sort, group, columns: columnNames, totals, filters} = view;
   const parts = [
     ["sort", sort || "key"],
     ["group", group || undefined],
     ["chart", view.chart],
-    ["columns", columns?.join()],
+    ["columns", columnNames?.join()],
     ...[...totals].map(([name, kind]) => [`total.${name}`, kind]),
-    ...keepPublic(filters, members).flatMap(({member, from, to, oneOf, refers, isEmpty}) =>
+    ...keepPublic(filters, columns).flatMap(({member, from, to, oneOf, refers, isEmpty}) =>
       Object.entries({from, to, in: oneOf && JSON.stringify(oneOf), refers, empty: isEmpty}).map(
         ([condition, value]) => [`${condition}.${member}`, value],
       ),
@@ -54,7 +54,7 @@ function readItems(text: string): unknown[] {
   }
 }
 
-function readFilter({name: member, declared: {kind}}: Member, query: URLSearchParams): Filter[] {
+function readFilter({name: member, declared: {kind}}: Column, query: URLSearchParams): Filter[] {
   const read = (condition: string): string | undefined =>
     query.get(`${condition}.${member}`) || undefined;
   const [from, to] = ["from", "to"]
@@ -69,16 +69,18 @@ function readFilter({name: member, declared: {kind}}: Member, query: URLSearchPa
   return (from ?? to) === undefined ? [] : [{member, from, to}];
 }
 
-/** An address can be older than the present members.  `followColumns` handles its filters. */
-function listFormerMembers(members: Member[]): Member[] {
-  const scope = members.at(0)?.scope;
+/** An address can be older than the present columns.  `followColumns` handles its filters. */
+function listFormerColumns(columns: Column[]): Column[] {
+  const scope = columns.at(0)?.scope;
   if (!scope) return [];
   const {removed} = describeCollection(scope.name);
-  return [...removed, ...listFormerNames(scope.name)].map((name) => findMember([], scope, [name]));
+  return [...removed, ...listFormerNames(scope.name)].map((name) =>
+    findOrMakeColumn([], scope, [name]),
+  );
 }
 
 /** Anyone can write an address.  The page ignores an order, a group or a column that it lacks. */
-export function readView(text: string, members: Member[]): View {
+export function readView(text: string, columns: Column[]): View {
   const query = new URLSearchParams(text);
   return {
     ...FIRST_VIEW,
@@ -91,8 +93,8 @@ export function readView(text: string, members: Member[]): View {
         .filter(([name]) => name.startsWith("total."))
         .map(([name, kind]) => [name.slice("total.".length), kind]),
     ),
-    filters: [...listPublic(members), ...listFormerMembers(members)].flatMap((member) =>
-      readFilter(member, query),
+    filters: [...listPublic(columns), ...listFormerColumns(columns)].flatMap((column) =>
+      readFilter(column, query),
     ),
   };
 }
@@ -101,16 +103,16 @@ export function readView(text: string, members: Member[]): View {
  * An address with an arrangement sets it.  One without shows the list as the user has left it.
  * Also returns the filters that no longer apply.
  */
-export function useView(id: string, usual: View, members: Member[]): [View, Filter[]] {
+export function useView(id: string, usual: View, columns: Column[]): [View, Filter[]] {
   const follow = (view: View): [View, Filter[]] =>
-    followColumns(members.at(0)?.scope.name ?? "", view, members);
-  const write = (view: View): string => writeView(follow(view)[0], members);
+    followColumns(columns.at(0)?.scope.name ?? "", view, columns);
+  const write = (view: View): string => writeView(follow(view)[0], columns);
   useMemo(() => {
     const query = readQuery();
     if (!query || query === write(views.peek().get(id) ?? usual)) return;
-    const read = readView(query, members);
+    const read = readView(query, columns);
     // The address of a saved view lacks its private filters.
-    setView(id, {...read, filters: [...read.filters, ...keepPrivate(usual.filters, members)]});
+    setView(id, {...read, filters: [...read.filters, ...keepPrivate(usual.filters, columns)]});
   }, [route.value]);
   const view = views.value.get(id) ?? usual;
   const query = write(view) === write(usual) ? "" : write(view);

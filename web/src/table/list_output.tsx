@@ -4,13 +4,13 @@ import type {MemberTotals, Row} from "jotchain/types";
 import type {ComponentChildren as Children, VNode} from "preact";
 import {useLayoutEffect} from "preact/hooks";
 import {findUpdate} from "../forms/revisions";
-import {DeletedSheet} from "../records/deleted";
 import {nameGenerated} from "../records/actions";
+import {DeletedSheet} from "../records/deleted";
 import type {ExportFormat} from "../records/export";
 import {type PrintedGroup, Printout, readPrintedRows} from "../records/printout";
 import {ExportButtons, PrintButton, listTickedExports} from "../records/record_table";
 import type {TickedAction} from "../records/ticked";
-import {isRevision} from "../registers/members";
+import {isRevision} from "../registers/columns";
 import {zoneOf} from "../registers/scope";
 import {findOwnZone} from "../registers/time_zone";
 import {describeCollection, isDeclared} from "../state/descriptions";
@@ -22,7 +22,7 @@ import "../texts/en/transfer";
 import {showDirections, writeToday} from "../texts/format";
 import {Button} from "../ui/basics";
 import {showDialog} from "../widgets/sheet";
-import {listFileMembers} from "./folder/folder_plan";
+import {listFileColumns} from "./folder/folder_plan";
 import {FolderSheet, useFolderDrop} from "./folder/folder_sheet";
 import {type Group, readGroups, readTotals} from "./groups";
 import {type ShownList, printout} from "./shown_list";
@@ -33,16 +33,16 @@ import type {Worksheet} from "./worksheet";
 const TICKED_WITH_TOTALS_MAX = 200;
 
 async function exportList(list: ShownList, format: ExportFormat): Promise<void> {
-  const {collection, options, members, group, totals} = list;
+  const {collection, options, columns, group, totals} = list;
   const {downloadExport, exportRecords} = await import("../records/export");
-  const columns = list.columns.flatMap(({member}) => member?.name ?? []);
+  const columnNames = list.gridColumns.flatMap(({column}) => column?.name ?? []);
   if (format === "xlsx" && isDeclared(collection))
     return downloadExport(collection, {
       format,
       list: {
         ...options,
         collection,
-        columns,
+        columns: columnNames,
         labels: language.value,
         group: group || undefined,
         of: [...totals.keys()],
@@ -55,21 +55,21 @@ async function exportList(list: ShownList, format: ExportFormat): Promise<void> 
   const {key} = describeCollection(collection);
   const hidden = !isDeclared(collection)
     ? []
-    : members
-        .filter((member) => !isRevision(member) && ![...key, ...columns].includes(member.name))
+    : columns
+        .filter((column) => !isRevision(column) && ![...key, ...columnNames].includes(column.name))
         .map(({name}) => name);
   return exportRecords(collection, options, format, {hidden});
 }
 
 const showTotals = (
-  {columns, totals}: ShownList,
+  {gridColumns: columns, totals}: ShownList,
   found: Record<string, MemberTotals>,
 ): Children[] =>
   columns.map(
-    ({member}) =>
-      member &&
-      totals.has(member.name) && (
-        <Total member={member} kind={totals.get(member.name)!} totals={found[member.name]} />
+    ({column}) =>
+      column &&
+      totals.has(column.name) && (
+        <Total column={column} kind={totals.get(column.name)!} totals={found[column.name]} />
       ),
   );
 
@@ -121,7 +121,7 @@ async function printList(whole: ShownList): Promise<void> {
   printout.value = (
     <Printout
       rows={rows}
-      columns={list.columns}
+      columns={list.gridColumns}
       groups={groups}
       caption={caption}
       totals={totals && showTotals(list, totals.members)}
@@ -140,7 +140,7 @@ function showLoadedRows(sheet: Worksheet, totals?: Record<string, MemberTotals>)
     <Printout
       isPrinting
       rows={rows}
-      columns={sheet.list.columns}
+      columns={sheet.list.gridColumns}
       groups={groups?.map((group, index) => showGroup(sheet.list, group, parts[index]))}
       caption={rows.length < total ? t.register.onlyOnePage : undefined}
       totals={totals && showTotals(sheet.list, totals)}
@@ -170,9 +170,9 @@ export function listTickedOutputs(list: ShownList): TickedAction[] {
 }
 
 export function ListOutput({list}: {list: ShownList}): VNode {
-  const {collection, members} = list;
+  const {collection, columns} = list;
   const update = findUpdate(collection);
-  const called = update && listFileMembers(update, members).length > 0 ? update : undefined;
+  const called = update && listFileColumns(update, columns).length > 0 ? update : undefined;
   useFolderDrop(list, called);
   return (
     <>

@@ -2,8 +2,8 @@
 // The lines of the grid that are no records: the header, the headings of groups, and the totals.
 import type {Totals} from "jotchain/types";
 import type {VNode} from "preact";
-import {isComputed} from "../registers/columns";
-import type {Member} from "../registers/members";
+import type {Column} from "../registers/columns";
+import {isComputed} from "../registers/served_columns";
 import type {TotalKind} from "../state/list_views";
 import type {Query} from "../state/query";
 import {t} from "../texts";
@@ -20,7 +20,7 @@ import {WidthHandle} from "./widths";
 
 export type HeaderProps = {
   sorting: Sorting;
-  onFilter: (member: Member) => void;
+  onFilter: (column: Column) => void;
   onHide: (member: string) => void;
 };
 
@@ -49,7 +49,7 @@ export function HeaderLine({sorting, onFilter, onHide, ...props}: LineProps & He
       </td>
       {columns.all.map((column, index) => (
         <ColumnHeader
-          key={column.member?.name ?? column.title}
+          key={column.column?.name ?? column.title}
           column={column}
           sorting={sorting}
           attributes={{
@@ -58,12 +58,12 @@ export function HeaderLine({sorting, onFilter, onHide, ...props}: LineProps & He
             scope: "col",
           }}
         >
-          {column.member?.isPrivate && <Icon name="lock" />}
-          {(column.member?.isDerived ||
-            isComputed(sheet.collection, column.member?.name ?? "")) && <Icon name="function" />}
+          {column.column?.isPrivate && <Icon name="lock" />}
+          {(column.column?.isDerived ||
+            isComputed(sheet.collection, column.column?.name ?? "")) && <Icon name="function" />}
           {hasColumnMenu(sheet.list, index) && (
             <ColumnMenu
-              member={column.member!}
+              column={column.column!}
               sort={column.sort}
               onSort={sorting.onSort}
               onFilter={onFilter}
@@ -97,7 +97,7 @@ export function GroupLine(props: LineProps): VNode {
     active,
   } = props;
   const {id, group, isOpen} = line.section!;
-  const kinds = all.map(({member}) => sheet.list.totals.get(member?.name ?? ""));
+  const kinds = all.map(({column}) => sheet.list.totals.get(column?.name ?? ""));
   const firstTotal = kinds.findIndex((kind, index) => kind && index > 0);
   const span = firstTotal < 0 ? all.length : firstTotal;
   return (
@@ -115,11 +115,11 @@ export function GroupLine(props: LineProps): VNode {
         </div>
       </th>
       {all.map(
-        ({member}, index) =>
+        ({column}, index) =>
           index >= span && (
             <td class="number" {...describeCell(index, index === active)}>
               {kinds[index] && (
-                <Total member={member!} kind={kinds[index]} totals={group!.members[member!.name]} />
+                <Total column={column!} kind={kinds[index]} totals={group!.members[column!.name]} />
               )}
             </td>
           ),
@@ -143,14 +143,14 @@ export function TotalsLine({totals, onTotal, ...props}: LineProps & TotalsProps)
   return (
     <tr {...describeLine(props)}>
       <td class="tick" {...describeCell(TICKS, active === TICKS)} />
-      {columns.all.map(({member, class: align}, index) => (
+      {columns.all.map(({column, class: align}, index) => (
         <td class={align} {...describeCell(index, index === active)}>
-          {member && listTotalKinds(member).length > 0 && (
+          {column && listTotalKinds(column).length > 0 && (
             <TotalChoice
-              member={member}
-              kind={sheet.list.totals.get(member.name)}
-              totals={isCurrent ? totals.data?.members[member.name] : undefined}
-              onChoose={(kind) => onTotal(member.name, kind)}
+              column={column}
+              kind={sheet.list.totals.get(column.name)}
+              totals={isCurrent ? totals.data?.members[column.name] : undefined}
+              onChoose={(kind) => onTotal(column.name, kind)}
             />
           )}
         </td>

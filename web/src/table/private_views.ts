@@ -2,9 +2,10 @@
 // Saves the user's views.  A filter of a private column goes to the node, and never into the browser.
 import {computed, effect, untracked} from "@preact/signals";
 import {useMemo} from "preact/hooks";
-import {columnOf} from "../registers/columns";
+import {followColumns} from "../records/followed_view";
+import {type Column, listColumns} from "../registers/columns";
 import {withDerived} from "../registers/derived";
-import {type Member, listMembers} from "../registers/members";
+import {columnOf} from "../registers/served_columns";
 import {contracts} from "../state/descriptions";
 import {keepRunning} from "../state/events";
 import {type Filter, type View, setView} from "../state/list_views";
@@ -18,7 +19,6 @@ import {
   setBrowserViews,
 } from "../state/own_views";
 import {client, walletId} from "../state/session";
-import {followColumns} from "../records/followed_view";
 import {keepPrivate, readView, writeView} from "./list_address";
 
 let requestCount = 0;
@@ -45,8 +45,8 @@ function readPrivateFilter(member: string, all: PrivateFilter[]): Filter {
   return {member, from: find("ge")?.[0], to: find("le")?.[0], oneOf: find("in"), isEmpty};
 }
 
-export function readOwnView({query, filters = []}: OwnView, members: Member[]): View {
-  const view = readView(query, members);
+export function readOwnView({query, filters = []}: OwnView, columns: Column[]): View {
+  const view = readView(query, columns);
   const names = [...new Set(filters.map(({member}) => member))];
   return {
     ...view,
@@ -69,10 +69,10 @@ export async function deleteOwnView({id}: Pick<OwnView, "id">): Promise<void> {
 export async function storeOwnView(
   head: Omit<OwnView, "query">,
   view: View,
-  members: Member[],
+  columns: Column[],
 ): Promise<void> {
-  const saved = {...head, query: writeView(view, members)};
-  const filters = keepPrivate(view.filters, members).flatMap(writePrivateFilter);
+  const saved = {...head, query: writeView(view, columns)};
+  const filters = keepPrivate(view.filters, columns).flatMap(writePrivateFilter);
   const isSame = ({id}: OwnView): boolean => id === head.id;
   if (filters.length > 0) {
     await requestNodeViews("", {...saved, filters});
@@ -88,16 +88,16 @@ export async function storeOwnView(
 /** A column can have become private since this browser saved a filter of it. */
 async function movePrivateViews(): Promise<void> {
   for (const own of listBrowserViews()) {
-    const members = withDerived(own.collection, listMembers(own.collection));
-    const asSaved = members.map((member) => ({...member, isPrivate: false}));
-    const [view, lost] = followColumns(own.collection, readOwnView(own, asSaved), members);
+    const columns = withDerived(own.collection, listColumns(own.collection));
+    const asSaved = columns.map((column) => ({...column, isPrivate: false}));
+    const [view, lost] = followColumns(own.collection, readOwnView(own, asSaved), columns);
     const erased = lost.map(({member}) => ({
       member: columnOf(own.collection, member),
       isErased: true,
     }));
     const filters = [...view.filters, ...erased];
-    if (keepPrivate(filters, members).length > 0)
-      await storeOwnView(own, {...view, filters}, members);
+    if (keepPrivate(filters, columns).length > 0)
+      await storeOwnView(own, {...view, filters}, columns);
   }
 }
 

@@ -7,7 +7,7 @@ import type {TitledRow} from "../records/columns";
 import {isSame} from "../records/differences";
 import {BULK_RECORDS_MAX} from "../records/matches";
 import {stepsOf} from "../records/steps";
-import type {Member} from "../registers/members";
+import type {Column} from "../registers/columns";
 import {memberOf} from "../state/descriptions";
 import {VALUES_ONLY, readRecords} from "../state/records";
 import {t} from "../texts";
@@ -25,18 +25,24 @@ export function readRange({rowCount, readRows}: GridRange): Promise<TitledRow[]>
     : Promise.reject(new Error(t.batches.tooMany(formatNumber(BULK_RECORDS_MAX))));
 }
 
-/** Returns the members of the selected columns that the user can change.  There must be one. */
-function listEditable({list: {collection, columns}, column, columnCount}: GridRange): Member[] {
-  const members = columns.slice(column, column + columnCount).map(({member}) => member);
-  const obstacles = members.map((member) => explainColumn(collection, false, member));
+/** Returns the selected columns that the user can change.  There must be one. */
+function listEditable({
+  list: {collection, gridColumns},
+  column: columnIndex,
+  columnCount,
+}: GridRange): Column[] {
+  const columns = gridColumns
+    .slice(columnIndex, columnIndex + columnCount)
+    .map(({column}) => column);
+  const obstacles = columns.map((column) => explainColumn(collection, false, column));
   if (obstacles.every(Boolean)) throw new Error(obstacles[0]);
-  return members.filter((_, index) => !obstacles[index]) as Member[];
+  return columns.filter((_, index) => !obstacles[index]) as Column[];
 }
 
 async function setCells(
   work: GridWork,
   rows: TitledRow[],
-  values: Map<Member, unknown>,
+  values: Map<Column, unknown>,
 ): Promise<void> {
   const {collection, title} = work;
   const steps = stepsOf(collection);
@@ -51,7 +57,7 @@ async function setCells(
     const obstacle =
       revisionOf(stored) !== revisionOf(row.value)
         ? t.register.hasChanged
-        : edits.map(([member]) => explainValue(member, row)).find(Boolean);
+        : edits.map(([column]) => explainValue(column, row)).find(Boolean);
     if (obstacle) throw new Error(obstacle);
     return planUpdate(
       collection,
@@ -65,11 +71,11 @@ async function setCells(
 export async function clearRange(range: GridRange, work: GridWork): Promise<void> {
   const {collection} = range.list;
   const values = new Map(
-    listEditable(range).map((member) => {
-      const draft = makeCellDraft(findUpdate(collection)!, member.name)!;
+    listEditable(range).map((column) => {
+      const draft = makeCellDraft(findUpdate(collection)!, column.name)!;
       draft.text.value = "";
       if (draft.findFault()) throw new Error(draft.findFault());
-      return [member, draft.value];
+      return [column, draft.value];
     }),
   );
   await setCells(work, await readRange(range), values);
@@ -77,9 +83,9 @@ export async function clearRange(range: GridRange, work: GridWork): Promise<void
 
 /** Gives the other rows the values of the first. */
 export async function fillDown(range: GridRange, work: GridWork): Promise<void> {
-  const members = listEditable(range);
+  const columns = listEditable(range);
   const [first, ...others] = await readRange(range);
-  const values = new Map(members.map((member) => [member, memberOf(first?.value, member.name)]));
+  const values = new Map(columns.map((column) => [column, memberOf(first?.value, column.name)]));
   if (findDigests([...values.values()]).length > 0) throw new Error(t.grid.readOnly.hidden);
   await setCells(work, others, values);
 }

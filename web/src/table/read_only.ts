@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says why the grid does not let the user change a cell.  The contract has the last word.
 import {isSealed} from "jotchain/disclosures";
-import type {Row} from "jotchain/types";
 import {sleep} from "jotchain/time";
+import type {Row} from "jotchain/types";
 import {makeCellDraft} from "../forms/cells";
 import {describeNeed, explainFixedColumn} from "../forms/missing_rights";
 import {describeRefusal} from "../forms/refusals";
 import {findCreate, findUpdate} from "../forms/revisions";
 import {nameGenerated} from "../records/actions";
 import {findRefusal} from "../records/offers";
-import {isComputed, isGivenNumber} from "../registers/columns";
+import {type Column, isSignOff} from "../registers/columns";
 import {showFormula} from "../registers/derived";
-import {type Member, isSignOff} from "../registers/members";
 import {listFirstStates, mayChange} from "../registers/rights";
+import {isComputed, isGivenNumber} from "../registers/served_columns";
 import {isSimple, partsOf, typeOfRecord} from "../registers/served_types";
 import {showValue} from "../registers/titles";
 import {describeCollection, hasDividedUpdate, memberOf} from "../state/descriptions";
@@ -25,8 +25,8 @@ import {lacksOwnKey} from "../widgets/held_keys";
 /** The cursor must rest in a row for this long before the node is asked about it. */
 const REST_SECONDS = 0.3;
 
-/** Says why the user may not change a member of any record. */
-function explainMissingRight(collection: string, {name, label}: Member): string {
+/** Says why the user may not change a column of any record. */
+function explainMissingRight(collection: string, {name, label}: Column): string {
   const words = t.grid.readOnly;
   if (describeCollection(collection).key.includes(name)) return words.key;
   if (hasDividedUpdate(collection)) return explainFixedColumn(collection, name);
@@ -35,24 +35,24 @@ function explainMissingRight(collection: string, {name, label}: Member): string 
 }
 
 /** Returns "" if the user can type into this column, in a new row or in that of a record. */
-export function explainColumn(collection: string, isNew: boolean, member?: Member): string {
+export function explainColumn(collection: string, isNew: boolean, column?: Column): string {
   const words = t.grid.readOnly;
   const {key} = describeCollection(collection);
-  const name = member?.name ?? "";
-  if (isComputed(collection, name) || member?.isDerived)
+  const name = column?.name ?? "";
+  if (isComputed(collection, name) || column?.isDerived)
     return words.computed(showFormula(collection, name));
   if (isGivenNumber(collection, name) && (isNew || key.includes(name))) return words.number;
   const called = isNew ? findCreate(collection) : findUpdate(collection);
   if (!me.value) return words.signIn;
-  if (!member) return words.byActions;
-  if (!called) return explainMissingRight(collection, member);
+  if (!column) return words.byActions;
+  if (!called) return explainMissingRight(collection, column);
   if (lacksOwnKey(called.name)) return t.held.needsOwnKey;
   const draft = makeCellDraft(called, name, undefined);
   if (draft) return isSimple(draft) ? "" : words.needsForm;
   if (key.includes(name)) return words.key;
-  if (isSignOff(member)) return words.signOff;
+  if (isSignOff(column)) return words.signOff;
   const first = isNew && listFirstStates(collection).get(name);
-  if (first) return t.allowed.firstState(member.label, showValue(member, first));
+  if (first) return t.allowed.firstState(column.label, showValue(column, first));
   const isTaken = partsOf(typeOfRecord(called)).has(name);
   return isTaken && !mayChange(collection, name)
     ? explainFixedColumn(collection, name)
@@ -60,7 +60,7 @@ export function explainColumn(collection: string, isNew: boolean, member?: Membe
 }
 
 /** A value that the user cannot read would be replaced unseen. */
-export const explainValue = ({name}: Member, row?: Row<unknown>): string =>
+export const explainValue = ({name}: Column, row?: Row<unknown>): string =>
   isSealed(memberOf(row?.value, name)) ? t.grid.readOnly.hidden : "";
 
 /** Asks for the conditions that only the contract knows, such as "only a draft can be changed". */

@@ -5,9 +5,9 @@ import {useLayoutEffect, useMemo, useRef} from "preact/hooks";
 import {CellInput, makeCellDraft} from "../forms/cells";
 import type {Draft} from "../forms/draft";
 import {findCreate, findUpdate} from "../forms/revisions";
-import type {TableColumn, TitledRow} from "../records/columns";
-import {MemberValue} from "../records/member_value";
-import type {Member} from "../registers/members";
+import {ColumnValue} from "../records/column_value";
+import type {GridColumn, TitledRow} from "../records/columns";
+import type {Column} from "../registers/columns";
 import {isSimple} from "../registers/served_types";
 import {makeTitle, readTitles} from "../registers/titles";
 import {useQuery} from "../state/query";
@@ -28,11 +28,11 @@ export const HINT_ID = "cell-hint";
 
 /** `isOpen` says for each column whether the user can type into it. */
 export type Columns = {
-  all: TableColumn[];
+  all: GridColumn[];
   isOpen: boolean[];
   isOpenIfNew: boolean[];
   /** The first cell repeats these. */
-  summary: TableColumn[];
+  summary: GridColumn[];
 };
 
 export type LineProps = {
@@ -69,16 +69,16 @@ function makeOnce<T>(row: TitledRow, name: string, make: () => T): T {
   return known.get(name) as T;
 }
 
-function renderValue({member, cell}: TableColumn, index: number, row: TitledRow): Children {
-  if (member) return makeOnce(row, `member ${member.name}`, () => cell(row));
+function renderValue({column, cell}: GridColumn, index: number, row: TitledRow): Children {
+  if (column) return makeOnce(row, `member ${column.name}`, () => cell(row));
   return index === 0 ? cell(row) : <div class="cell">{cell(row)}</div>;
 }
 
-function Entry({member, draft}: {member: Member; draft: Draft}): VNode {
+function Entry({column, draft}: {column: Column; draft: Draft}): VNode {
   const {value} = draft;
   const titles = useQuery(
     [],
-    (signal) => readTitles([member], [{[member.name]: value}], {signal}),
+    (signal) => readTitles([column], [{[column.name]: value}], {signal}),
     [value],
   ).data;
   return (
@@ -88,24 +88,24 @@ function Entry({member, draft}: {member: Member; draft: Draft}): VNode {
       ) : draft.findFault() ? (
         <bdi>{draft.text.value}</bdi>
       ) : (
-        <MemberValue {...{member, value, titles}} isPlain />
+        <ColumnValue {...{column, value, titles}} isPlain />
       )}
     </div>
   );
 }
 
-function makeIdleDraft({sheet: {collection, line}}: Editing, {name}: Member): Draft {
+function makeIdleDraft({sheet: {collection, line}}: Editing, {name}: Column): Draft {
   const draft = makeCellDraft((line.row ? findUpdate : findCreate)(collection)!, name)!;
   draft.text.value = "";
   return draft;
 }
 
-type EditorProps = {editing: Editing; member: Member; draft?: Draft};
+type EditorProps = {editing: Editing; column: Column; draft?: Draft};
 
 /** Without a draft, the field is idle.  Its first input opens it, and it stays the same element. */
-function Editor({editing, member, draft}: EditorProps): VNode {
+function Editor({editing, column, draft}: EditorProps): VNode {
   const element = useRef<HTMLDivElement>(null);
-  const shown = useMemo(() => draft ?? makeIdleDraft(editing, member), [draft, member.name]);
+  const shown = useMemo(() => draft ?? makeIdleDraft(editing, column), [draft, column.name]);
   const fieldKey = useRef("");
   if (!draft) fieldKey.current = shown.id;
   useLayoutEffect(() => {
@@ -129,8 +129,8 @@ function Editor({editing, member, draft}: EditorProps): VNode {
   );
 }
 
-function renderCell(props: LineProps, column: TableColumn, index: number): VNode {
-  const {member} = column;
+function renderCell(props: LineProps, gridColumn: GridColumn, index: number): VNode {
+  const {column} = gridColumn;
   const {
     editing,
     line: {id, row},
@@ -139,20 +139,20 @@ function renderCell(props: LineProps, column: TableColumn, index: number): VNode
     left = 0,
     right = -1,
   } = props;
-  const [entry, isSent] = (member && editing.sheet.edits.findCell(id, member.name)) ?? [];
+  const [entry, isSent] = (column && editing.sheet.edits.findCell(id, column.name)) ?? [];
   const isActive = index === active;
   const isEdited = isActive && !!entry && editing.editor.value?.cell === entry;
   const fault = entry?.draft.error.value;
   const message = isActive && (fault || editing.remark.value);
   const isOpen = row
-    ? columns.isOpen[index] && !explainValue(member!, row)
+    ? columns.isOpen[index] && !explainValue(column!, row)
     : columns.isOpenIfNew[index];
   const Tag = index === 0 && row ? "th" : "td";
   return (
     <Tag
       key={index}
       {...describeCell(index, isActive)}
-      class={column.class}
+      class={gridColumn.class}
       scope={Tag === "th" ? "row" : undefined}
       data-entry={entry && (isSent ? "sent" : "open")}
       style={limitWidth(index)}
@@ -163,15 +163,15 @@ function renderCell(props: LineProps, column: TableColumn, index: number): VNode
       aria-describedby={isActive ? `${FAULT_ID} ${HINT_ID}` : undefined}
     >
       {entry && !isEdited ? (
-        <Entry member={member!} draft={entry.draft} />
+        <Entry column={column!} draft={entry.draft} />
       ) : (
-        row && renderValue(column, index, row)
+        row && renderValue(gridColumn, index, row)
       )}
       {row && index === 0 && columns.summary.length > 0 && (
         <RowSummary collection={editing.sheet.collection} row={row} columns={columns.summary} />
       )}
       {(isEdited || (isActive && isOpen && usesInputMethod.value)) && (
-        <Editor editing={editing} member={member!} draft={isEdited ? entry.draft : undefined} />
+        <Editor editing={editing} column={column!} draft={isEdited ? entry.draft : undefined} />
       )}
       {message && (
         <p id={FAULT_ID} class={fault ? "bubble bad" : "bubble"} role="alert">

@@ -10,8 +10,8 @@ import type {ListAdditions, RecordAdditions} from "../records/additions";
 import {isHiddenColumn} from "../records/filters";
 import {ReadingNote} from "../records/reading_note";
 import {RecordPage} from "../records/record_page";
+import {listColumns} from "../registers/columns";
 import {withDerived} from "../registers/derived";
-import {listMembers} from "../registers/members";
 import {isDeclared, isHiddenCollection, savedViews} from "../state/descriptions";
 import {lastTable} from "../state/last_table";
 import {collections} from "../state/network";
@@ -50,14 +50,14 @@ export function Records<V>(props: RecordsProps<V>) {
     const isKnown =
       collections.value.includes(collection) || listed.some(({name}) => name === collection);
     if (isHiddenCollection(collection) || (!isKnown && id === undefined)) return <NotFound/>;
-    const members = withDerived(collection, listMembers(collection, listed));
-    if (view?.where.some((one) => isHiddenColumn(members, one.member))) return <>
+    const columns = withDerived(collection, listColumns(collection, listed));
+    if (view?.where.some((one) => isHiddenColumn(columns, one.member))) return <>
       <Heading title={labelOfView(view.name)} back={[linkToList(collection), labelOf(collection)]}
         under={t.grid.views.needsPrivate}/>
       <ReadingNote collection={collection}/>
     </>;
-    return id === undefined ? <CollectionPage {...{collection, members, view, own}} added={list}/>
-      : <RecordPage {...{collection, id, members, listed}} add={add}/>;
+    return id === undefined ? <CollectionPage {...{collection, columns, view, own}} added={list}/>
+      : <RecordPage {...{collection, id, columns, listed}} add={add}/>;
   }}</Loaded>;
 }
 

@@ -11,13 +11,13 @@ import {CallSheet, describeCreation} from "../forms/call";
 import {awaitNextVersion, findNextVersion} from "../forms/carry_over";
 import {warnOfLeftOut} from "../forms/left_out";
 import {findObstacle} from "../forms/readers";
-import {describeFailure, findRefusedMember, isAboutRevision} from "../forms/refusals";
+import {describeFailure, findRefusedColumn, isAboutRevision} from "../forms/refusals";
 import {makeUpdate, warnOfFormerReaders} from "../forms/revisions";
 import {compareWithStoredKeys, warnOfDoubts, warnOfLookAlikes} from "../forms/typed_keys";
 import {resolveNames} from "../forms/typed_names";
 import {isSame} from "../records/differences";
 import {stepsOf} from "../records/steps";
-import {listMembers} from "../registers/members";
+import {listColumns} from "../registers/columns";
 import {listFirstStates} from "../registers/rights";
 import {scopeOf} from "../registers/scope";
 import {makeTitle, readTitles, showValue} from "../registers/titles";
@@ -125,16 +125,16 @@ async function readBothForms(collection: string, key: string): Promise<BothForms
 
 /** Throws if a cell would replace a value that the user has not seen. */
 async function markConflicts(edit: RowEdit, shown: unknown): Promise<void> {
-  const members = listMembers(collectionOf(edit)).filter(({name}) => {
+  const columns = listColumns(collectionOf(edit)).filter(({name}) => {
     const [cell, value] = [edit.cells.value.get(name), memberOf(shown, name)];
     return cell && !isSame(value, cell.seen) && !isSame(value, cell.draft.value);
   });
-  if (!members.length) return;
-  const titles = await readTitles(members, [shown]);
-  for (const member of members) {
-    const [cell, value] = [edit.cells.value.get(member.name)!, memberOf(shown, member.name)];
+  if (!columns.length) return;
+  const titles = await readTitles(columns, [shown]);
+  for (const column of columns) {
+    const [cell, value] = [edit.cells.value.get(column.name)!, memberOf(shown, column.name)];
     cell.theirs = {value};
-    cell.draft.error.value = t.grid.conflict(member.label, showValue(member, value, titles));
+    cell.draft.error.value = t.grid.conflict(column.label, showValue(column, value, titles));
   }
   throw new MarkedError();
 }
@@ -238,7 +238,7 @@ export async function saveRow(edit: RowEdit, addReason: AddReason): Promise<bool
     if (error instanceof FunctionChangedError && findNextVersion(called))
       return saveInNextVersion(edit, addReason);
     if (!(error instanceof MarkedError))
-      markFault(edit, describeFailure(error), findRefusedMember(error));
+      markFault(edit, describeFailure(error), findRefusedColumn(error));
     edits.reopen(edit);
     return false;
   }

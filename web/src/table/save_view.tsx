@@ -24,12 +24,12 @@ type Props = {list: ShownList; chosen: View; own?: OwnView; onSaved: () => void}
 
 /** A view with the same name is replaced. */
 async function saveOwnView({list, chosen, own, onSaved}: Props, name: string): Promise<void> {
-  const {collection, members, view} = list;
+  const {collection, columns, view} = list;
   const old = [own, ...listOwnViews()].find(
     (one) => one?.collection === collection && one.name === name,
   );
   const saved = {id: old?.id ?? Date.now().toString(36), collection, name, base: view?.name ?? ""};
-  await storeOwnView(saved, chosen, members);
+  await storeOwnView(saved, chosen, columns);
   onSaved();
   setView(addressOfOwnView(saved).join("/"), undefined);
   navigate(linkTo(...addressOfOwnView(saved)));
@@ -51,13 +51,13 @@ export async function removeOwnView(own: OwnView): Promise<void> {
 
 export function SaveViewSheet(props: Props): VNode {
   const {
-    list: {collection, members, columns, view, group},
+    list: {collection, columns, gridColumns, view, group},
     chosen,
     own,
   } = props;
   const [error, setError] = useState("");
   const {filters} = chosen;
-  const isOnNode = keepPrivate(filters, members).length > 0;
+  const isOnNode = keepPrivate(filters, columns).length > 0;
   const words = t.grid.views;
   async function submit(form: HTMLFormElement): Promise<boolean> {
     const answers = new FormData(form);
@@ -73,7 +73,7 @@ export function SaveViewSheet(props: Props): VNode {
         group,
         base: view,
         sort: chosen.sort,
-        columns: columns.flatMap(({member}) => member?.name ?? []),
+        columns: gridColumns.flatMap(({column}) => column?.name ?? []),
       });
     }
     return !!name;

@@ -4,8 +4,8 @@ import {signal} from "@preact/signals";
 import type {RegisterView} from "jotchain/api";
 import type {ListOptions, Row} from "jotchain/types";
 import type {VNode} from "preact";
-import type {TableColumn, TitledRow} from "../records/columns";
-import type {Member} from "../registers/members";
+import type {GridColumn, TitledRow} from "../records/columns";
+import type {Column} from "../registers/columns";
 import type {Filter, TotalKind} from "../state/list_views";
 import {route} from "../state/router";
 import {walletId} from "../state/session";
@@ -14,22 +14,22 @@ export type ShownList = {
   collection: string;
   title: string;
   view?: RegisterView;
-  members: Member[];
+  columns: Column[];
   /** The visible columns, in their order. */
-  columns: TableColumn[];
+  gridColumns: GridColumn[];
   /** The view, the search, the filters and the order, or the keys of the ticked rows. */
   options: ListOptions;
   filters: Filter[];
   /** Is empty, or `MEMBER`, `month:MEMBER` or `year:MEMBER`. */
   group: string;
-  /** What the row of totals shows, by member. */
+  /** What the row of totals shows, by column. */
   totals: Map<string, TotalKind>;
   /** Adds what the cells need besides the records. */
   extend: (rows: Row<unknown>[], signal: AbortSignal) => Promise<TitledRow[]>;
 };
 
 /** A new row begins with the value that a filter asks for, so that the list will have it. */
-export function findFilterValue({filters}: ShownList, {name, isList}: Member): unknown {
+export function findFilterValue({filters}: ShownList, {name, isList}: Column): unknown {
   const {oneOf, refers} = filters.find(({member}) => member === name) ?? {};
   if (isList) return undefined;
   return oneOf?.length === 1 ? oneOf[0] : refers;

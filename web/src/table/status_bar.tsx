@@ -50,12 +50,12 @@ function findHint(editing: Editing): string {
 
 function goTo({editing, onMove}: Props, edit: RowEdit): void {
   const {lines, list, place} = editing.sheet;
-  const column = list.columns.findIndex(
-    ({member}) => edit.cells.value.get(member?.name ?? "")?.draft.error.value,
+  const columnIndex = list.gridColumns.findIndex(
+    ({column}) => edit.cells.value.get(column?.name ?? "")?.draft.error.value,
   );
   place.hasFocus = true;
   (document.activeElement as HTMLElement).blur();
-  editing.moveTo({line: lines.value.find(edit.id)!, column: Math.max(0, column)});
+  editing.moveTo({line: lines.value.find(edit.id)!, column: Math.max(0, columnIndex)});
   onMove();
 }
 

@@ -47,7 +47,7 @@ async function openPublishing({
   collection,
   view,
   filters,
-  columns,
+  gridColumns: columns,
   options,
 }: ShownList): Promise<void> {
   const {showPublishSheet} = await import("../sharing");
@@ -56,7 +56,7 @@ async function openPublishing({
     filters,
     base: view,
     sort: options.sort ?? "",
-    columns: columns.flatMap(({member}) => member?.name ?? []),
+    columns: columns.flatMap(({column}) => column?.name ?? []),
     hasSearch: !!options.q,
   });
 }
@@ -158,10 +158,10 @@ type GroupProps = {list: ShownList; onChoose: (group: string) => void};
 
 export function GroupMenu({list, onChoose}: GroupProps): VNode | null {
   const {key} = describeCollection(list.collection);
-  const all = listGroupings(list.members);
+  const all = listGroupings(list.columns);
   // Nearly each record has its own key, day, amount or long text.
   const offered = all.filter(
-    ({period, member: {name, kind, type}}) =>
+    ({period, column: {name, kind, type}}) =>
       period ||
       ["choice", "ref", "organisation", "wallet"].includes(kind) ||
       (!key.includes(name) && (!type.cellClass || kind === "int")),

@@ -2,8 +2,8 @@
 // The totals below a list and beside its groups.
 import type {MemberTotals} from "jotchain/types";
 import type {VNode} from "preact";
-import {findColumn} from "../registers/columns";
-import type {Member} from "../registers/members";
+import type {Column} from "../registers/columns";
+import {findColumn} from "../registers/served_columns";
 import {showValue} from "../registers/titles";
 import {TOTAL_KINDS, type TotalKind, type View} from "../state/list_views";
 import {t} from "../texts";
@@ -16,40 +16,40 @@ import {isKnown} from "./chart/points";
 import {isComparable, isDayOrTime} from "./groups";
 import {hasUsualSum} from "./usual_total";
 
-export function listTotalKinds(member?: Member): readonly TotalKind[] {
-  if (!member?.scope.isDescribed || !isComparable(member)) return [];
-  if (isDayOrTime(member)) return ["min", "max", "count"];
-  const column = findColumn(member.scope.name, member.name);
-  const isName = column?.key || column?.origin === "numbered";
-  return member.type.cellClass === "number" && !isName ? TOTAL_KINDS : [];
+export function listTotalKinds(column?: Column): readonly TotalKind[] {
+  if (!column?.scope.isDescribed || !isComparable(column)) return [];
+  if (isDayOrTime(column)) return ["min", "max", "count"];
+  const served = findColumn(column.scope.name, column.name);
+  const isName = served?.key || served?.origin === "numbered";
+  return column.type.cellClass === "number" && !isName ? TOTAL_KINDS : [];
 }
 
-export function findTotals(members: Member[], chosen: View["totals"]): Map<string, TotalKind> {
+export function findTotals(columns: Column[], chosen: View["totals"]): Map<string, TotalKind> {
   return new Map(
-    members.flatMap((member) => {
-      const column = findColumn(member.scope.name, member.name);
-      const wanted = chosen.get(member.name) ?? (column && hasUsualSum(column) ? "sum" : "");
-      return listTotalKinds(member)
+    columns.flatMap((column) => {
+      const served = findColumn(column.scope.name, column.name);
+      const wanted = chosen.get(column.name) ?? (served && hasUsualSum(served) ? "sum" : "");
+      return listTotalKinds(column)
         .filter((kind) => kind === wanted)
-        .map((kind) => [member.name, kind] as const);
+        .map((kind) => [column.name, kind] as const);
     }),
   );
 }
 
-export function showTotal(member: Member, kind: TotalKind, totals: MemberTotals): string {
+export function showTotal(column: Column, kind: TotalKind, totals: MemberTotals): string {
   const value = totals[kind];
   if (!isKnown(totals, kind)) return "–";
   if (kind === "mean") return formatDecimalIn(t.locale, String(value));
   return typeof value === "number" && (kind === "sum" || kind === "count")
     ? formatNumber(value)
-    : showValue(member, value);
+    : showValue(column, value);
 }
 
-type TotalProps = {member: Member; kind: TotalKind; totals?: MemberTotals};
+type TotalProps = {column: Column; kind: TotalKind; totals?: MemberTotals};
 
-export const Total = ({member, kind, totals}: TotalProps): VNode => (
+export const Total = ({column, kind, totals}: TotalProps): VNode => (
   <>
-    <small>{t.grid.totalKinds[kind]}</small> {totals && showTotal(member, kind, totals)}
+    <small>{t.grid.totalKinds[kind]}</small> {totals && showTotal(column, kind, totals)}
     {!!totals?.lacking && (
       <small>
         {" "}
@@ -68,12 +68,12 @@ type ChoiceProps = Omit<TotalProps, "kind"> & {
   onChoose: (kind: TotalKind | "") => void;
 };
 
-export const TotalChoice = ({member, kind, totals, onChoose}: ChoiceProps): VNode => (
+export const TotalChoice = ({column, kind, totals, onChoose}: ChoiceProps): VNode => (
   <Menu
     class={kind ? "total" : "total unset"}
-    label={kind ? <Total {...{member, kind, totals}} /> : t.grid.total}
+    label={kind ? <Total {...{column, kind, totals}} /> : t.grid.total}
   >
-    {listTotalKinds(member).map((one) => (
+    {listTotalKinds(column).map((one) => (
       <Button onClick={() => onChoose(one)}>{t.grid.totalKinds[one]}</Button>
     ))}
     {kind && <Button onClick={() => onChoose("")}>{t.grid.noTotal}</Button>}

@@ -10,15 +10,15 @@ import type {LoggedChange} from "jotchain/types";
 import type {VNode} from "preact";
 import {findUpdate, makeUpdate, revisionOf} from "../forms/revisions";
 import {findDifferences, isSame} from "../records/differences";
-import {reportFailure} from "../records/failure";
 import {findErased} from "../records/erasure/fates";
+import {reportFailure} from "../records/failure";
 import {readVersions} from "../records/history";
 import {listOffers, nameRecord} from "../records/offers";
 import {planRecreation, planRestore} from "../records/restore";
 import {stepsOf} from "../records/steps";
 import type {Direction, Reversal, Step, Write} from "../records/undo_stacks";
-import {listMembers} from "../registers/members";
 import {isEmptyList} from "../registers/arguments";
+import {listColumns} from "../registers/columns";
 import {readTitles} from "../registers/titles";
 import {memberOf} from "../state/descriptions";
 import {VALUES_ONLY, readRecords} from "../state/records";
@@ -65,11 +65,11 @@ function planDeletion(collection: string, key: string, {stored}: BothForms): Pla
 
 async function planReturn(collection: string, {key, before}: Write, now: Present): Promise<Plan> {
   // A change of roles can have opened or hidden values that the step has not touched.
-  const differences = findDifferences(now.shown, before, listMembers(collection)).filter(
+  const differences = findDifferences(now.shown, before, listColumns(collection)).filter(
     ({name, after}) => !isSame(after, memberOf(now.stored, name)),
   );
   const erased =
-    !now.log && differences.some(({member}) => member.isPrivate)
+    !now.log && differences.some(({column}) => column.isPrivate)
       ? await findErased(collection, key, revisionOf(before))
       : new Set<string>();
   const lost = differences.find(
@@ -78,7 +78,7 @@ async function planReturn(collection: string, {key, before}: Write, now: Present
       findDigests(after).length ||
       (after !== undefined && !isEmptyList(after) && isSealed(memberOf(now.shown, name))),
   );
-  if (lost) throw new Error(t.grid.cannotReturn(lost.member.label));
+  if (lost) throw new Error(t.grid.cannotReturn(lost.column.label));
   return planUpdate(collection, now, new Map(differences.map(({name, after}) => [name, after])));
 }
 
@@ -108,7 +108,7 @@ async function saveReversal(
     readRecords(collection, keys, VALUES_ONLY),
     readRecords(collection, keys, {...VALUES_ONLY, private: false}),
     readStepLog(collection, step.writes),
-    readTitles(listMembers(collection), deleted),
+    readTitles(listColumns(collection), deleted),
   ]);
   const incomplete = new Set<string>();
   async function makePlan(key: string): Promise<Plan> {

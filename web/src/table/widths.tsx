@@ -18,7 +18,7 @@ export function applyWidths(scroller: HTMLElement, {list, widths}: Worksheet): v
   const heads = [...scroller.querySelectorAll<HTMLElement>("thead th")];
   const present = heads.map((head) => head.getBoundingClientRect().width);
   heads.forEach(({style}, column) => {
-    const chosen = widths.peek().get(list.columns[column].title);
+    const chosen = widths.peek().get(list.gridColumns[column].title);
     style.minWidth = `${chosen ?? present[column]}px`;
     scroller.style.setProperty(`--width-${column}`, chosen ? `${chosen - PADDING_PIXELS}px` : "");
   });
@@ -26,7 +26,7 @@ export function applyWidths(scroller: HTMLElement, {list, widths}: Worksheet): v
 
 export function setWidth({list, widths}: Worksheet, column: number, pixels: number): void {
   widths.value = new Map(widths.value).set(
-    list.columns[column].title,
+    list.gridColumns[column].title,
     clamp(pixels, PIXELS_MIN, PIXELS_MAX),
   );
 }

@@ -3,10 +3,10 @@
 import {computed, signal} from "@preact/signals";
 import {findCreate} from "../forms/revisions";
 import type {TitledRow} from "../records/columns";
-import type {Member} from "../registers/members";
+import type {Column} from "../registers/columns";
 import {unlessOffline} from "../state/changes";
-import {waitUntil} from "../state/wait_until";
 import {walletId} from "../state/session";
+import {waitUntil} from "../state/wait_until";
 import {t} from "../texts";
 import "../texts/en/grid";
 import {Cursor, type Position} from "./cursor";
@@ -50,14 +50,14 @@ export class Worksheet {
   get hasTotals(): boolean {
     return (
       !!this.rows.loaded.value?.total &&
-      this.list.columns.some(({member}) => listTotalKinds(member).length > 0)
+      this.list.gridColumns.some(({column}) => listTotalKinds(column).length > 0)
     );
   }
 
   get last(): Position {
     return {
       line: this.lines.value.count - (this.hasTotals ? 0 : 1),
-      column: this.list.columns.length - 1,
+      column: this.list.gridColumns.length - 1,
     };
   }
 
@@ -65,8 +65,8 @@ export class Worksheet {
     return this.lines.value.at(this.cursor.at.value.line);
   }
 
-  get member(): Member | undefined {
-    return this.list.columns[this.cursor.at.value.column]?.member;
+  get column(): Column | undefined {
+    return this.list.gridColumns[this.cursor.at.value.column]?.column;
   }
 
   get range(): GridRange {
@@ -81,9 +81,9 @@ export class Worksheet {
 
   /** Goes to the top, because the list has other rows or another order now. */
   rewind(order: string): void {
-    const {line, column} = this.cursor.at.peek();
+    const {line, column: columnIndex} = this.cursor.at.peek();
     this.place = {...this.place, order, top: 0};
-    this.cursor.put({line: Math.min(0, line), column});
+    this.cursor.put({line: Math.min(0, line), column: columnIndex});
     this.rows.rewind();
   }
 

@@ -7,7 +7,7 @@ import "../texts/en/forms";
 import {formatNumber} from "../texts/format";
 import {Button, Icon} from "./basics";
 
-export type Column<V> = {
+export type TableColumn<V> = {
   title: string;
   cell: (row: Row<V>) => Children;
   /** The member by which the node can sort.  The empty text stands for the key. */
@@ -76,7 +76,7 @@ type Selection = {keys: string[]; onChange: (keys: string[]) => void};
 
 /** The children follow the title. */
 type HeaderProps<V> = {
-  column: Column<V>;
+  column: TableColumn<V>;
   sorting?: Sorting;
   attributes?: object;
   children?: Children;
@@ -122,7 +122,7 @@ function Tick({keys, label, selection}: TickProps): VNode {
 
 type TableProps<V> = {
   rows: Row<V>[];
-  columns: Column<V>[];
+  columns: TableColumn<V>[];
   class?: string;
   sorting?: Sorting;
   selection?: Selection;

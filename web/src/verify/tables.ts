@@ -26,7 +26,7 @@ const SHORT_KEY_CHARACTERS = 16;
 /** How the records of one trail are shown. */
 interface Form {
   place: Place;
-  listMembers(record: unknown): Map<string, unknown>;
+  listColumns(record: unknown): Map<string, unknown>;
   label(member: string): string;
   findColumn(member: string): string;
 }
@@ -46,7 +46,7 @@ function formOf({name, description}: Table, wording: Wording): Form {
   }
   return {
     place: {path: name, schema: partOf(description.entry, "schema")},
-    listMembers: (record) => description.joinColumns(record),
+    listColumns: (record) => description.joinColumns(record),
     findColumn: (member) => description.findColumn(member),
     label,
   };
@@ -88,7 +88,7 @@ export function listRows(table: Table, wording: Wording): Grid {
   const signs = listSignOffs(entry).map((sign) => sign.name);
   const members = new Set([...textsIn(entry.members).map(form.findColumn), ...Object.keys(totals)]);
   for (const {record} of rows)
-    for (const member of form.listMembers(record).keys()) members.add(member);
+    for (const member of form.listColumns(record).keys()) members.add(member);
   const [keyMember, ...further] = textsIn(entry.key);
   const repeatsKey =
     keyMember !== undefined &&
@@ -109,7 +109,7 @@ export function listRows(table: Table, wording: Wording): Grid {
     ],
     describe(index) {
       const row = rows[index];
-      const values = form.listMembers(row.record);
+      const values = form.listColumns(row.record);
       const cells = columns.map((one): Cell => {
         const vacancy = row.vacancies.get(one);
         if (vacancy) return [{remark: vacancy === "erased" ? "erased" : "erased or never filled"}];
@@ -154,7 +154,7 @@ const contentOf = (value: unknown): unknown =>
 
 function listDifferences(change: Change, form: Form, wording: Wording): Cell[][] {
   if (change.erased) return [[[labelColumns(change.erased, form)], [], []]];
-  const [before, after] = [change.before, change.after].map(form.listMembers);
+  const [before, after] = [change.before, change.after].map(form.listColumns);
   const isUnknown = change.ownerBefore !== undefined && change.before === undefined;
   const changed = [...new Set([...after.keys(), ...before.keys()])].filter(
     (member) => !isSameValue(contentOf(before.get(member)), contentOf(after.get(member))),
@@ -230,9 +230,9 @@ export function listChangesOfTable(table: Table, wording: Wording): Grid[] {
   ];
 }
 
-const plainForm = (wording: Wording, listMembers: Form["listMembers"]): Form => ({
+const plainForm = (wording: Wording, listColumns: Form["listColumns"]): Form => ({
   place: {path: "", schema: {}},
-  listMembers,
+  listColumns,
   findColumn: (member) => member,
   label: (member) => wording.label("", member),
 });

@@ -3,7 +3,7 @@
 import type {JSX} from "preact";
 import {listEndTables} from "../../certificates/status";
 import {nameMember, sortedMembers} from "../../members/common";
-import {listMembers} from "../../registers/members";
+import {listColumns} from "../../registers/columns";
 import {findPathEnd} from "../../registers/paths";
 import {findCertificateKind} from "../../state/certificates";
 import {hasPrivate} from "../../state/descriptions";
@@ -31,7 +31,7 @@ export function Needs({edit}: {edit: Edit}): JSX.Element {
     (one) => !status.value.private?.reads.includes(one),
   );
   const openFiles = listUsedTables(edit)
-    .flatMap((table) => listMembers(table))
+    .flatMap((table) => listColumns(table))
     .filter(({declared, isPrivate}) => !isPrivate && declared.kind === "file");
   return (
     <section>

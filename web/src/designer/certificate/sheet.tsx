@@ -7,9 +7,9 @@ import {describeDuties, isForWork, listUsedRoles} from "../../members/roles";
 import {readTableRights} from "../../members/table_rights";
 import {reportFailure} from "../../records/failure";
 import {describePermanence} from "../../registers/audience";
-import {isReplaced} from "../../registers/columns";
-import {type Member, isSignOff} from "../../registers/members";
+import {type Column, isSignOff} from "../../registers/columns";
 import {listWithPaths} from "../../registers/paths";
+import {isReplaced} from "../../registers/served_columns";
 import {findCertificateKind} from "../../state/certificates";
 import {singularOf} from "../../state/labels";
 import {t} from "../../texts";
@@ -18,20 +18,20 @@ import {Button, Note} from "../../ui/basics";
 import {followIssuers} from "../access";
 import {type ChangeBasis, ChangeSheet} from "../change_sheet";
 import {showWithSource} from "../column_sheets";
-import {listColumns} from "../columns";
+import {listDeclaredColumns} from "../columns";
 import {Conditions, isCompleteCondition} from "../conditions";
 import {type Option, SelectField, TextField, Tick} from "../controls";
-import type {EditProps} from "../edit_forms";
 import {convertCondition} from "../conversion/convert_condition";
+import type {EditProps} from "../edit_forms";
 import type {Edit} from "../requests";
 import {Needs, listPrivateTables} from "./needs";
 
 /** A proof has only stored values. */
-const listStored = (table: string): Member[] =>
-  listColumns(table).filter(({name, isDerived}) => !isDerived && !isReplaced(table, name));
+const listStored = (table: string): Column[] =>
+  listDeclaredColumns(table).filter(({name, isDerived}) => !isDerived && !isReplaced(table, name));
 
-const listDates = (table: string): Member[] =>
-  listColumns(table).filter(({name, kind}) => kind === "date" && !isReplaced(table, name));
+const listDates = (table: string): Column[] =>
+  listDeclaredColumns(table).filter(({name, kind}) => kind === "date" && !isReplaced(table, name));
 
 /**
  * A new certificate needs all sign-offs of its table, and those who add records issue it.  If the

@@ -11,26 +11,26 @@ import {revisionOf} from "../../forms/revisions";
 import {Job} from "../../import/job";
 import {isChange} from "../../import/row";
 import {Source} from "../../import/source";
-import {findColumn} from "../../registers/columns";
-import type {Member} from "../../registers/members";
+import type {Column} from "../../registers/columns";
+import {findColumn} from "../../registers/served_columns";
 import {partsOf, typeOfRecord} from "../../registers/served_types";
-import {waitUntil} from "../../state/wait_until";
 import {describeCollection, memberOf} from "../../state/descriptions";
+import {waitUntil} from "../../state/wait_until";
 import {t} from "../../texts";
 import {writeCell} from "../../ui/download";
 import {type Findings, findMisfits} from "../cell_findings";
 import {isNumeric} from "../columns";
-import {type Cell, type Survey, surveyRecords} from "./conversion_survey";
-import {convertFiles} from "./file_conversion";
 import {findAction} from "../record_calls";
 import type {Spellings} from "../requests";
 import {type SeriesFindings, findSeries} from "../series";
+import {type Cell, type Survey, surveyRecords} from "./conversion_survey";
+import {convertFiles} from "./file_conversion";
 
 const IMPORTED_ROWS_MAX = 100_000;
 const FIRST_ROW = 2;
 
 export type CheckedTexts = Findings & Partial<SeriesFindings> & {texts: Set<string>};
-/** What the new member demands. */
+/** What the new column demands. */
 export type Demands = {next: RegisterColumn; isRequired: boolean};
 
 export class Conversion {
@@ -45,10 +45,10 @@ export class Conversion {
 
   #controller = new AbortController();
 
-  /** `column` is the old member. */
+  /** `column` has the old type. */
   constructor(
     readonly collection: string,
-    readonly column: Member,
+    readonly column: Column,
   ) {
     if (isNumeric(column)) this.spellings.value = {decimal_mark: "point"};
   }
@@ -132,7 +132,7 @@ export class Conversion {
     });
   }
 
-  /** A blank cell clears the old member.  The history keeps its value. */
+  /** A blank cell clears the old column.  The history keeps its value. */
   #makeSource(update: LedgerFunction, cells: Cell[], keys?: Map<string, string>): Source {
     const {key} = describeCollection(this.collection);
     const {name} = this.column;

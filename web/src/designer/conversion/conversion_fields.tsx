@@ -3,7 +3,7 @@
 import type {JSX} from "preact";
 import {Examples} from "../../import/questions";
 import {describePermanence} from "../../registers/audience";
-import type {Member} from "../../registers/members";
+import type {Column} from "../../registers/columns";
 import {showValue} from "../../registers/titles";
 import {t} from "../../texts";
 import {formatNumber} from "../../texts/format";
@@ -46,7 +46,7 @@ export function NumberFields({
   );
 }
 
-export function PublicWarning({column, texts}: {column: Member; texts: string[]}): JSX.Element {
+export function PublicWarning({column, texts}: {column: Column; texts: string[]}): JSX.Element {
   const words = t.designer.conversion;
   const samples = [...new Set(texts)]
     .slice(0, SAMPLES_MAX)

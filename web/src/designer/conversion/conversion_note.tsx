@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {JSX} from "preact";
-import {listReplaced} from "../../registers/columns";
 import {labelIn, scopeOfCollection} from "../../registers/scope";
+import {listReplaced} from "../../registers/served_columns";
 import {me} from "../../state/network";
 import {t} from "../../texts";
 import "../../texts/en/designer";

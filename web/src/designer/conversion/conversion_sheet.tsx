@@ -9,8 +9,13 @@ import {Steps} from "../../import/progress";
 import {describeFailure} from "../../import/remarks";
 import {isChange, isUnsaved} from "../../import/row";
 import {mayAdminister, showOrganisation} from "../../members/common";
-import {findColumn, isReplaced, isRequiredByCheck, listReplaced} from "../../registers/columns";
-import type {Member} from "../../registers/members";
+import type {Column} from "../../registers/columns";
+import {
+  findColumn,
+  isReplaced,
+  isRequiredByCheck,
+  listReplaced,
+} from "../../registers/served_columns";
 import {describeCollection, findContract} from "../../state/descriptions";
 import {useQuery} from "../../state/query";
 import {useLeaveWarning} from "../../state/router";
@@ -22,14 +27,14 @@ import {Loaded} from "../../widgets/loaded";
 import {Sheet} from "../../widgets/sheet";
 import type {Roles} from "../access";
 import {Approval, OwnGrants, useOpenChange} from "../approval";
-import {hasProtocol3, listColumns} from "../columns";
+import {hasProtocol3, listDeclaredColumns} from "../columns";
+import {Misfits, useCheck} from "../misfits";
+import {findObstacle, submitEdit} from "../submit";
+import {SwitchedOffBy} from "../switched_off";
 import {Conversion} from "./conversion";
 import {ConversionNote} from "./conversion_note";
 import {ConversionStart, type Preset} from "./conversion_start";
 import {type Survey, excludesAuthors, isFinished} from "./conversion_survey";
-import {Misfits, useCheck} from "../misfits";
-import {findObstacle, submitEdit} from "../submit";
-import {SwitchedOffBy} from "../switched_off";
 
 function Running({conversion}: {conversion: Conversion}): JSX.Element {
   const job = conversion.job.value;
@@ -193,12 +198,12 @@ function Change({contract, conversion, preset}: ChangeProps): JSX.Element {
   );
 }
 
-type Props = {column: Member; preset?: Preset; onDone?: () => unknown};
+type Props = {column: Column; preset?: Preset; onDone?: () => unknown};
 
 export function ConversionSheet({column, preset, onDone}: Props): JSX.Element {
   const {name, contract, removed} = describeCollection(column.scope.name);
   const [conversion] = useState(() => {
-    const next = listColumns(name).find(
+    const next = listDeclaredColumns(name).find(
       (one) => one.name === findColumn(name, column.name)?.successor,
     );
     return new Conversion(name, {...column, label: (next ?? column).label});

@@ -4,28 +4,28 @@ import type {Register} from "jotchain/api";
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {describePermanence} from "../../registers/audience";
-import type {Member} from "../../registers/members";
+import type {Column} from "../../registers/columns";
+import {findColumnIn, isRequiredColumn} from "../../registers/served_columns";
 import {nameType} from "../../registers/type_names";
 import {type Description, describeCollection, findTable} from "../../state/descriptions";
 import {useQuery} from "../../state/query";
 import {useLeaveWarning} from "../../state/router";
-import {findColumnIn, isRequiredColumn} from "../../registers/columns";
 import {t} from "../../texts";
 import {formatNumber} from "../../texts/format";
 import {cleanText, compareTexts} from "../../texts/unicode";
 import {Note} from "../../ui/basics";
 import {Loaded} from "../../widgets/loaded";
-import {Access, type Roles, type Ticks, planGrants, listNewReadingRoles} from "../access";
+import {Access, type Roles, type Ticks, listNewReadingRoles, planGrants} from "../access";
 import {OWN_TYPE, listOfferedTypes} from "../columns";
 import {ChoicesField, DecimalsField, type Option, SelectField, Tick} from "../controls";
-import type {Conversion} from "./conversion";
-import {NumberFields, PublicWarning} from "./conversion_fields";
-import {type Survey, excludesAuthors} from "./conversion_survey";
 import {Misfits, useCheck} from "../misfits";
 import {RefusedRecords, useRefusals} from "../refused_records";
 import {register} from "../registration";
 import {type Compiled, type Edit, compile, requestSource, useAnswer} from "../requests";
 import {Submit, titleChange} from "../submit";
+import type {Conversion} from "./conversion";
+import {NumberFields, PublicWarning} from "./conversion_fields";
+import {type Survey, excludesAuthors} from "./conversion_survey";
 
 const PROPOSED_CHOICES_MAX = 20;
 const PUBLIC_TYPES = new Set(["ref", "number"]);
@@ -54,7 +54,7 @@ function proposeChoices(texts: string[]): string[] {
     .toSorted(compareTexts);
 }
 
-const decimalsOf = ({declared}: Member): number => declared.decimals ?? 0;
+const decimalsOf = ({declared}: Column): number => declared.decimals ?? 0;
 
 function startEdit({collection, column}: Conversion, chosen: string, {texts}: Survey): Edit {
   // A preset names the type itself.
@@ -78,7 +78,7 @@ function startEdit({collection, column}: Conversion, chosen: string, {texts}: Su
 
 function listConsequences(
   collection: Description,
-  column: Member,
+  column: Column,
   edit: Edit,
   survey: Survey,
   successor: string,

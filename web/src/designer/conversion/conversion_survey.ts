@@ -3,7 +3,7 @@
 // continue the change.
 import {fileDetails, isFile} from "jotchain/file_values";
 import type {Row} from "jotchain/types";
-import {findColumn} from "../../registers/columns";
+import {findColumn} from "../../registers/served_columns";
 import {type Description, describeCollection, memberOf, textOf} from "../../state/descriptions";
 import {VALUES_ONLY, listAllRecords, readRecords} from "../../state/records";
 import {mayChange} from "../record_calls";

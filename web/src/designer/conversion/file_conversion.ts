@@ -6,21 +6,21 @@ import type {Action, StoredFile} from "jotchain/types";
 import {awaitRefusals, saveEach} from "../../bulk/save_each";
 import {FETCH_SECONDS} from "../../files/content";
 import {makeUpdate} from "../../forms/revisions";
-import {findColumn} from "../../registers/columns";
-import type {Member} from "../../registers/members";
+import type {Column} from "../../registers/columns";
+import {findColumn} from "../../registers/served_columns";
 import {memberOf} from "../../state/descriptions";
 import {describeError} from "../../state/errors";
 import {linkToList} from "../../state/router";
 import {client} from "../../state/session";
 import {t} from "../../texts";
-import type {Cell} from "./conversion_survey";
 import {findAction} from "../record_calls";
+import type {Cell} from "./conversion_survey";
 
 /** The node keeps an upload only for a while unless a transaction names it. */
 const BATCH_FILES = 8;
 
 async function attachAgain(
-  {scope, name}: Member,
+  {scope, name}: Column,
   {value}: Cell,
   signal: AbortSignal,
 ): Promise<Action> {
@@ -39,9 +39,9 @@ async function attachAgain(
 }
 
 /* oxlint-disable no-await-in-loop -- only one file at a time is in memory */
-/** `column` is the old member.  Returns by key why a record is not converted. */
+/** `column` has the old type.  Returns by key why a record is not converted. */
 export async function convertFiles(
-  column: Member,
+  column: Column,
   cells: Cell[],
   signal: AbortSignal,
 ): Promise<Map<string, string>> {

@@ -11,7 +11,7 @@ import {client} from "../../state/session";
 import {language, t} from "../../texts";
 import {formatNumber} from "../../texts/format";
 import {Button, Note} from "../../ui/basics";
-import {type Column, Pager, Table} from "../../ui/table";
+import {Pager, Table, type TableColumn} from "../../ui/table";
 import {Loaded} from "../../widgets/loaded";
 import {isPictureColumn} from "./pictures";
 import {type PublishedView, switchView} from "./published";
@@ -31,7 +31,7 @@ const Cells = ({
   <Table
     scrolls
     rows={cells.map((value, at) => ({key: String(at), value, height: 0}))}
-    columns={columns.map(({name, label}, at): Column<string[]> => ({
+    columns={columns.map(({name, label}, at): TableColumn<string[]> => ({
       title: label,
       cell: ({value}) =>
         value[at] && isPictureColumn(table, name) ? t.publishing.picture : <bdi>{value[at]}</bdi>,

@@ -5,7 +5,7 @@ import {PICTURED_NOTES} from "../../import/picture/model";
 import {t} from "../../texts";
 import {formatNumber} from "../../texts/format";
 import {Note} from "../../ui/basics";
-import type {Column, Sheet} from "../requests";
+import type {ProposedColumn, Sheet} from "../requests";
 import {Formula} from "../workbook/sheet_form";
 import type {SheetProps} from "./choices";
 import {Questions} from "./questions";
@@ -41,7 +41,7 @@ function KeyNote({sheet}: {sheet: Sheet}): JSX.Element | null {
   ) : null;
 }
 
-const losesResults = ({type, formula}: Column): boolean =>
+const losesResults = ({type, formula}: ProposedColumn): boolean =>
   !!formula && (type !== "computed" || ["total", "count"].some((name) => name in formula.params));
 
 /** Lists the cells that would be lost or changed, and what else is left behind. */

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says in the user's words what the node proposes for a sheet.
-import {type NodeRemark, FileError, valuesOf} from "../../import/preview";
+import {FileError, type NodeRemark, valuesOf} from "../../import/preview";
 import {describeFailure, describeRemark} from "../../import/remarks";
 import {nameType} from "../../registers/type_names";
 import {t} from "../../texts";
 import {formatNumber, labelOf} from "../../texts/format";
-import type {Column, RowNote, Sheet} from "../requests";
+import type {ProposedColumn, RowNote, Sheet} from "../requests";
 
-export const nameColumn = (column: Column, index: number): string =>
+export const nameColumn = (column: ProposedColumn, index: number): string =>
   column.label || t.import.column(index + 1);
 
-export type TakenColumn = Column & {index: number; name: string};
+export type TakenColumn = ProposedColumn & {index: number; name: string};
 
 export const listTakenColumns = ({columns}: Sheet): TakenColumn[] =>
   columns.flatMap((one, index) =>
@@ -49,7 +49,7 @@ export function describeNote({row, remark}: RowNote): string {
 }
 
 /** Names the first row that does not fit the type, or that has made the column a text. */
-export function describeMisfits(column: Column, sheets: Sheet[]): string {
+export function describeMisfits(column: ProposedColumn, sheets: Sheet[]): string {
   const {designer} = t;
   const {type, misfits, row} = column.types.find((one) => one.type === column.type)!;
   const blanks = column.optional || column.key || type === "computed" ? 0 : column.blanks;

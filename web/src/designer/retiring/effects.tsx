@@ -11,11 +11,11 @@ import {linkTo} from "../../state/router";
 import {t} from "../../texts";
 import {formatList, formatNumber, labelOf, labelOfView} from "../../texts/format";
 import {Note} from "../../ui/basics";
-import {listColumns} from "../columns";
+import {listDeclaredColumns} from "../columns";
 import type {Unerased} from "./unerased";
 
 const listPublicLabels = (table: string): string[] =>
-  listColumns(table)
+  listDeclaredColumns(table)
     .filter(({isPrivate, isDerived}) => !isPrivate && !isDerived)
     .map(({label}) => label);
 

@@ -8,7 +8,7 @@ import {poll} from "../../bulk/sender";
 import {neededApprovals} from "../../members/common";
 import {keyArguments, listAllErasable, nameGenerated} from "../../records/actions";
 import type {KeptRecord} from "../../records/erasure/erasure_summary";
-import {toCurrentForm} from "../../registers/members";
+import {toCurrentForm} from "../../registers/columns";
 import {save} from "../../state/changes";
 import {describeCollection, findContract} from "../../state/descriptions";
 import {findFunction, functions, mayCall} from "../../state/network";

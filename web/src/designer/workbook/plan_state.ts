@@ -5,13 +5,13 @@ import {listFields} from "../../import/field";
 import type {Options} from "../../import/preview";
 import {parseAssignment} from "../../import/source";
 import {readEndedChange} from "../../members/ended_changes";
-import {findPresentName, isReplaced} from "../../registers/columns";
+import {findPresentName, isReplaced} from "../../registers/served_columns";
 import {contracts} from "../../state/descriptions";
 import {findFunction} from "../../state/network";
 import {useQuery} from "../../state/query";
 import {isRegistered} from "../parts";
-import type {Plan, PlannedSheet} from "./plan";
 import {isClosed} from "../retiring/tables";
+import type {Plan, PlannedSheet} from "./plan";
 
 /** A change that needs no further approval has no record. */
 async function wasApplied(change: string): Promise<boolean> {

@@ -6,7 +6,7 @@ import {isObject} from "jotchain/encoding";
 import {isFile} from "jotchain/file_values";
 import type {Fate, Version} from "jotchain/types";
 import {revisionOf} from "../../forms/revisions";
-import {renameMembers} from "../../registers/members";
+import {renameColumns} from "../../registers/columns";
 import {entriesOf, itemsOf, memberOf} from "../../state/descriptions";
 import {readVersions} from "../history";
 
@@ -37,7 +37,7 @@ export async function findErased(
   // A value of which the node says nothing may be erased.
   const erased = version?.fates ? listErasedDigests(version) : findDigests(version?.value);
   return new Set(
-    entriesOf(renameMembers(collection, version?.value))
+    entriesOf(renameColumns(collection, version?.value))
       .filter(([, value]) => findDigests(value).some((digest) => erased.includes(digest)))
       .map(([name]) => name),
   );

@@ -1,28 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 // The columns of the rows that refer to a record.
 import {isSealed} from "jotchain/disclosures";
-import {type Member, isMain, isSignOff, isTechnical} from "../../registers/members";
-import {listTitleMembers, makeTitleWithout} from "../../registers/titles";
+import {type Column, isMain, isSignOff, isTechnical} from "../../registers/columns";
+import {listTitleColumns, makeTitleWithout} from "../../registers/titles";
 import {memberOf} from "../../state/descriptions";
 import {singularOf} from "../../state/labels";
 import {linkToRecord} from "../../state/router";
 import {showDirections} from "../../texts/format";
-import type {TableColumn, TitledRow} from "../columns";
+import type {GridColumn, TitledRow} from "../columns";
 
-function isEmptyIn(rows: TitledRow[], member: Member): boolean {
-  const {name, isDerived} = member;
+function isEmptyIn(rows: TitledRow[], column: Column): boolean {
+  const {name, isDerived} = column;
   return (
     !isDerived &&
-    !isMain(member) &&
-    !isSignOff(member) &&
+    !isMain(column) &&
+    !isSignOff(column) &&
     rows.every(({value, missing}) => memberOf(value, name) === undefined && !missing?.[name])
   );
 }
 
-const isHiddenIn = (rows: TitledRow[], {name, isDerived}: Member): boolean =>
+const isHiddenIn = (rows: TitledRow[], {name, isDerived}: Column): boolean =>
   !isDerived && rows.every(({value}) => isSealed(memberOf(value, name)));
 
-const makeTitleColumn = ({name, scope}: Member): TableColumn => ({
+const makeTitleColumn = ({name, scope}: Column): GridColumn => ({
   title: singularOf(scope.name),
   cell: (row: TitledRow) => (
     <a href={linkToRecord(scope.name, row.key)}>
@@ -36,21 +36,21 @@ const makeTitleColumn = ({name, scope}: Member): TableColumn => ({
  * the table has main columns, a phone shows only those.
  */
 export function reduceColumns(
-  [first, ...others]: TableColumn[],
+  [first, ...others]: GridColumn[],
   rows: TitledRow[],
-  reference: Member,
-): TableColumn[] {
-  const isTitled = !!first.member && isTechnical(first.member);
-  const inTitle = isTitled ? listTitleMembers(reference.scope.name).map(({name}) => name) : [];
+  reference: Column,
+): GridColumn[] {
+  const isTitled = !!first.column && isTechnical(first.column);
+  const inTitle = isTitled ? listTitleColumns(reference.scope.name).map(({name}) => name) : [];
   const kept = others.filter(
-    ({member}) =>
-      !isEmptyIn(rows, member!) && !isHiddenIn(rows, member!) && !inTitle.includes(member!.name),
+    ({column}) =>
+      !isEmptyIn(rows, column!) && !isHiddenIn(rows, column!) && !inTitle.includes(column!.name),
   );
-  const hasMain = kept.some(({member}) => isMain(member!));
+  const hasMain = kept.some(({column}) => isMain(column!));
   return [
     isTitled ? makeTitleColumn(reference) : first,
     ...kept.map((one) =>
-      hasMain && !isMain(one.member!) ? {...one, class: `${one.class ?? ""} wide`} : one,
+      hasMain && !isMain(one.column!) ? {...one, class: `${one.class ?? ""} wide`} : one,
     ),
   ];
 }

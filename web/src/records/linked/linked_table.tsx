@@ -13,7 +13,7 @@ import "../../texts/en/register";
 import {Button} from "../../ui/basics";
 import {Table} from "../../ui/table";
 import {openActionOn} from "../action_sheets";
-import type {TableColumn, TitledRow} from "../columns";
+import type {GridColumn, TitledRow} from "../columns";
 import {
   type Offer,
   type StoredRecord,
@@ -26,7 +26,7 @@ import {
 } from "../offers";
 
 /** The rows refer to `parent`. */
-type Props = {parent: RecordName; collection: string; rows: TitledRow[]; columns: TableColumn[]};
+type Props = {parent: RecordName; collection: string; rows: TitledRow[]; columns: GridColumn[]};
 type RowOffer = Offer & {row: string; record: StoredRecord};
 
 /** Corrections, sign-offs and deletions stay on the page of the row, which shows all its values. */

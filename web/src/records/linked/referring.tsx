@@ -5,9 +5,9 @@ import type {VNode} from "preact";
 import {useLayoutEffect, useState} from "preact/hooks";
 import {openCall} from "../../forms/call";
 import {makeCellDraft} from "../../forms/cells";
+import {type Column, withInnerReferences} from "../../registers/columns";
 import {useKeptTitles} from "../../registers/kept_titles";
 import type {Link} from "../../registers/links";
-import {type Member, withInnerReferences} from "../../registers/members";
 import {commentOfCollection} from "../../registers/scope";
 import {listReferringTopics} from "../../registers/topics";
 import {describeAction, memberOf} from "../../state/descriptions";
@@ -23,13 +23,13 @@ import {Button} from "../../ui/basics";
 import {Menu} from "../../ui/menu";
 import {Loaded} from "../../widgets/loaded";
 import {listAdding} from "../actions";
+import {Comment} from "../column_facts";
+import {type GridColumn, type TitledRow, addTitles, makeColumns} from "../columns";
+import {toWhere} from "../filters";
 import {listPickOffers} from "../offers";
 import {addBars, addUp, findBarTotal, findComparedColumn} from "./bars";
-import {type TableColumn, type TitledRow, addTitles, makeColumns} from "../columns";
-import {toWhere} from "../filters";
 import {reduceColumns} from "./linked_columns";
 import {LinkedTable, listLinkedOffers} from "./linked_table";
-import {Comment} from "../member_facts";
 
 const ROWS_MAX = 10;
 /** Rows with bars or buttons are of use only together. */
@@ -40,38 +40,38 @@ type Props = {record: RecordName; links: Link[]; derived: unknown};
 type ListProps = Link & {id: string};
 
 /** Whether the user's roles allow an action on these rows. */
-const hasTasks = ({member}: Link): boolean =>
-  listLinkedOffers(member.target!, member.scope.name).length > 0;
+const hasTasks = ({column}: Link): boolean =>
+  listLinkedOffers(column.target!, column.scope.name).length > 0;
 
 /** Whether the user picks one of these rows for an action, as a voter picks an option. */
-export const hasChoices = ({member}: Link): boolean =>
-  listPickOffers(member.target!, member.scope.name).length > 0;
+export const hasChoices = ({column}: Link): boolean =>
+  listPickOffers(column.target!, column.scope.name).length > 0;
 
 /** Returns an object that has only the key, at this path. */
-function fillIn(members: Member[], [name, ...rest]: string[], id: string): object {
-  const member = members.find((one) => one.name === name)!;
-  const value = rest.length > 0 ? fillIn(member.members, rest, id) : id;
-  return {[name]: member.isList ? [value] : value};
+function fillIn(columns: Column[], [name, ...rest]: string[], id: string): object {
+  const column = columns.find((one) => one.name === name)!;
+  const value = rest.length > 0 ? fillIn(column.parts, rest, id) : id;
+  return {[name]: column.isList ? [value] : value};
 }
 
-function findAdding({member}: Link): LedgerFunction | undefined {
-  const create = listAdding(member.scope.name).find((one) => describeAction(one.name)?.verb);
+function findAdding({column}: Link): LedgerFunction | undefined {
+  const create = listAdding(column.scope.name).find((one) => describeAction(one.name)?.verb);
   // The new record would not be in this list if only an action can set the reference.
-  return create && mayCall(create.name) && makeCellDraft(create, member.path[0])
+  return create && mayCall(create.name) && makeCellDraft(create, column.path[0])
     ? create
     : undefined;
 }
 
 /** Names the column if the table has several that refer to the same table. */
-const nameReference = ({members, member}: Link): string =>
-  withInnerReferences(members).filter(({target}) => target === member.target).length > 1
-    ? ` (${member.label})`
+const nameReference = ({columns, column}: Link): string =>
+  withInnerReferences(columns).filter(({target}) => target === column.target).length > 1
+    ? ` (${column.label})`
     : "";
 
 function AddButton({isInMenu, ...link}: ListProps & {isInMenu?: boolean}): VNode | null {
   const create = findAdding(link);
   if (!create) return null;
-  const record = fillIn(link.members, link.member.path, link.id);
+  const record = fillIn(link.columns, link.column.path, link.id);
   return (
     <Button icon="plus" onClick={() => openCall(create.name, {record})}>
       {labelOf(create.name)}
@@ -82,17 +82,17 @@ function AddButton({isInMenu, ...link}: ListProps & {isInMenu?: boolean}): VNode
 
 type SectionProps = ListProps & {derived: unknown; onCount: (count: number) => void};
 
-function ReferringList({members, member, id, derived, onCount}: SectionProps): VNode | null {
-  const collection = member.scope.name;
-  const filters = [{member: member.name, refers: id}];
-  const topics = listReferringTopics(member, id);
-  const kept = useKeptTitles(members);
-  const columns = makeColumns(collection, members, {
-    leftOut: member.isList ? undefined : member.name,
+function ReferringList({columns, column, id, derived, onCount}: SectionProps): VNode | null {
+  const collection = column.scope.name;
+  const filters = [{member: column.name, refers: id}];
+  const topics = listReferringTopics(column, id);
+  const kept = useKeptTitles(columns);
+  const gridColumns = makeColumns(collection, columns, {
+    leftOut: column.isList ? undefined : column.name,
   });
-  const totals = columns.map((column) => findBarTotal(column, member));
-  const compared = findComparedColumn(columns);
-  const isLong = !!compared || totals.some(Boolean) || hasTasks({members, member});
+  const totals = gridColumns.map((gridColumn) => findBarTotal(gridColumn, column));
+  const compared = findComparedColumn(gridColumns);
+  const isLong = !!compared || totals.some(Boolean) || hasTasks({columns, column});
   const query = useQuery(
     topics,
     async (signal) => {
@@ -102,7 +102,7 @@ function ReferringList({members, member, id, derived, onCount}: SectionProps): V
         limit: isLong ? LONG_ROWS_MAX : ROWS_MAX,
         signal,
       });
-      return {rows: await addTitles(members, records, signal, {kept: kept.current}), total};
+      return {rows: await addTitles(columns, records, signal, {kept: kept.current}), total};
     },
     [filters, isLong],
   );
@@ -110,10 +110,10 @@ function ReferringList({members, member, id, derived, onCount}: SectionProps): V
     setView(collection, {...FIRST_VIEW, filters});
     navigate(linkTo("records", collection));
   }
-  function findTotal(column: TableColumn, rows: TitledRow[], count: number): unknown {
-    const name = totals[columns.indexOf(column)];
+  function findTotal(gridColumn: GridColumn, rows: TitledRow[], count: number): unknown {
+    const name = totals[gridColumns.indexOf(gridColumn)];
     if (name) return memberOf(derived, name);
-    return column === compared && rows.length === count ? addUp(column, rows) : undefined;
+    return gridColumn === compared && rows.length === count ? addUp(gridColumn, rows) : undefined;
   }
   const found = query.data?.total;
   useLayoutEffect(() => void (found !== undefined && onCount(found)), [found]);
@@ -123,10 +123,10 @@ function ReferringList({members, member, id, derived, onCount}: SectionProps): V
       <div class="between">
         <h2>
           {labelOf(collection)}
-          {nameReference({members, member})}{" "}
+          {nameReference({columns, column})}{" "}
           {query.data && <small>{formatNumber(query.data.total)}</small>}
         </h2>
-        <AddButton {...{members, member, id}} />
+        <AddButton {...{columns, column, id}} />
       </div>
       <Comment text={commentOfCollection(collection)} />
       <Loaded query={query}>
@@ -134,11 +134,11 @@ function ReferringList({members, member, id, derived, onCount}: SectionProps): V
           <>
             <LinkedTable
               {...{collection, rows}}
-              parent={{collection: member.target!, key: id}}
+              parent={{collection: column.target!, key: id}}
               columns={reduceColumns(
-                columns.map((one) => addBars(one, rows, findTotal(one, rows, total))),
+                gridColumns.map((one) => addBars(one, rows, findTotal(one, rows, total))),
                 rows,
-                member,
+                column,
               )}
             />
             {total > rows.length && (
@@ -158,7 +158,7 @@ function ReferringList({members, member, id, derived, onCount}: SectionProps): V
   );
 }
 
-const identify = ({member}: Link): string => `${member.scope.name}.${member.name}`;
+const identify = ({column}: Link): string => `${column.scope.name}.${column.name}`;
 
 /** The tables in which the user has work come first.  Those without rows share one menu. */
 export function Referring({record: {key: id}, links, derived}: Props): VNode {

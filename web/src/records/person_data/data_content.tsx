@@ -2,8 +2,8 @@
 // What the page with all data about a person, its erasure and its export say alike.
 import type {CellStates, Collection} from "jotchain/types";
 import type {VNode} from "preact";
-import {type Member, isRevision, listMembers} from "../../registers/members";
 import {isAuthor} from "../../registers/arguments";
+import {type Column, isRevision, listColumns} from "../../registers/columns";
 import {scopeOfCollection} from "../../registers/scope";
 import {makeTitle} from "../../registers/titles";
 import {applyStates} from "../../state/cells";
@@ -15,8 +15,8 @@ import {t} from "../../texts";
 import "../../texts/en/forms";
 import "../../texts/en/inbox";
 import {formatNumber} from "../../texts/format";
+import {listParts} from "../column_value";
 import {membersOf} from "../differences";
-import {listParts} from "../member_value";
 import type {ReferenceSearch, Referrer} from "../references";
 
 /** Its `link` is the key to the published certificate. */
@@ -25,22 +25,22 @@ const CERTIFICATE_MEMBERS = ["record", "members", "state", "expires"];
 export function listShown(
   {collection, value, ...states}: CellStates & {collection: string; value: unknown},
   collections: Collection[],
-): (Member & {value: unknown})[] {
+): (Column & {value: unknown})[] {
   const scope = scopeOfCollection(collection);
   const only = isOfCertificate(collection)
     ? CERTIFICATE_MEMBERS
     : traitsOf(collection).readableMembers;
   const values = membersOf(applyStates(value, states));
-  const members = listMembers(collection, collections);
-  return listParts({members, scope, path: []}, Object.fromEntries(values))
-    .filter((member) =>
+  const columns = listColumns(collection, collections);
+  return listParts({parts: columns, scope, path: []}, Object.fromEntries(values))
+    .filter((column) =>
       only
-        ? only.includes(member.name)
+        ? only.includes(column.name)
         : scope.isDescribed
-          ? !isRevision(member)
-          : !isAuthor(member.name),
+          ? !isRevision(column)
+          : !isAuthor(column.name),
     )
-    .map((member) => Object.assign(member, {value: values.get(member.name)}));
+    .map((column) => Object.assign(column, {value: values.get(column.name)}));
 }
 
 export function nameWithTitle({collection, key, value}: Referrer): string {

@@ -10,7 +10,7 @@ import {type VNode, render} from "preact";
 import {FETCH_SECONDS} from "../../files/content";
 import {describeDownloadFailure} from "../../files/words";
 import {ZIP_BYTES_MAX, ZIP_PARTS_MAX, writeZip} from "../../files/zip_writer";
-import {joinColumns, listStoredDefaults} from "../../registers/columns";
+import {joinColumns, listStoredDefaults} from "../../registers/served_columns";
 import {applyStates} from "../../state/cells";
 import {entriesOf} from "../../state/descriptions";
 import {describeError} from "../../state/errors";
@@ -24,17 +24,17 @@ import "../../texts/en/inbox";
 import {formatDay, formatTime, labelOf} from "../../texts/format";
 import {downloadFile} from "../../ui/basics";
 import {Reasons, nameActions} from "../authorship";
-import {Remarks, listGaps, listShown} from "./data_content";
-import type {Withholding} from "./data_withholding";
+import {ColumnValue} from "../column_value";
 import {isSame} from "../differences";
 import {readRemaining} from "../erasure/fates";
 import {VersionNotes} from "../findings";
-import {MemberValue} from "../member_value";
 import {type ReadLog, ReadTable, describeCoverage, requestReadsAbout} from "../reads";
 import type {ReferenceSearch} from "../references";
+import {Remarks, listGaps, listShown} from "./data_content";
+import type {Withholding} from "./data_withholding";
 import type {Related} from "./related";
 
-type ShownVersion = {version: Version<unknown>; members: ReturnType<typeof listShown>};
+type ShownVersion = {version: Version<unknown>; columns: ReturnType<typeof listShown>};
 type Chapter = {record: Related; versions: ShownVersion[]};
 /** The path of each file in the export, by its root. */
 type Paths = Map<string, string>;
@@ -80,9 +80,9 @@ function VersionTable({
   index,
   paths,
 }: Chapter & {index: number; paths: Paths}): VNode {
-  const {version, members} = versions[index];
-  const newer = versions[index - 1]?.members ?? [];
-  const rows = members.filter(
+  const {version, columns} = versions[index];
+  const newer = versions[index - 1]?.columns ?? [];
+  const rows = columns.filter(
     ({name, value}) => !isSame(value, newer.find((one) => one.name === name)?.value),
   );
   const link = (path?: string): VNode | null =>
@@ -100,16 +100,16 @@ function VersionTable({
       </h4>
       <Reasons version={version} />
       <table>
-        {rows.map((member) => (
+        {rows.map((column) => (
           <tr>
-            <th>{member.label}</th>
+            <th>{column.label}</th>
             <td>
-              <MemberValue member={member} value={member.value} isPlain />
+              <ColumnValue column={column} value={column.value} isPlain />
               {index === 0 &&
                 record.doubt !== "former" &&
-                record.titles.has(member.name) &&
-                ` (${record.titles.get(member.name)})`}
-              {findFiles(member.value).map((file) => link(paths.get(file[FILE_ROOT])))}
+                record.titles.has(column.name) &&
+                ` (${record.titles.get(column.name)})`}
+              {findFiles(column.value).map((file) => link(paths.get(file[FILE_ROOT])))}
             </td>
           </tr>
         ))}
@@ -150,13 +150,13 @@ class DataExport {
       const value = isObject(joined) ? {...defaults, ...joined} : joined;
       return {
         version: this.withholding.keepsReasons(collection) ? version : withoutReasons(version),
-        members: listShown({collection, value}, this.search.collections).filter(({name}) =>
+        columns: listShown({collection, value}, this.search.collections).filter(({name}) =>
           this.withholding.keepsColumn(collection, name),
         ),
       };
     });
     this.#chapters.push({record, versions});
-    const values = versions.flatMap(({members}) => members.map(({value}) => value));
+    const values = versions.flatMap(({columns}) => columns.map(({value}) => value));
     // oxlint-disable-next-line no-await-in-loop -- the limit depends on the files before it
     for (const file of findFiles(values)) await this.#addFile(file);
   }
@@ -243,7 +243,7 @@ class DataExport {
   #writeJson(): string {
     const writeVersion = ({
       version: {iat, height, value, actions},
-      members,
+      columns,
     }: ShownVersion): object => ({
       time: new Date(iat * 1000),
       block: height,
@@ -252,7 +252,7 @@ class DataExport {
         value === undefined
           ? null
           : Object.fromEntries(
-              members.map((one) => [one.name, withoutKeys(one.value, this.#paths)]),
+              columns.map((one) => [one.name, withoutKeys(one.value, this.#paths)]),
             ),
     });
     const records = this.#chapters.map(({record: {collection, key}, versions}) => {

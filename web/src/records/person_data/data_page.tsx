@@ -19,17 +19,17 @@ import {HiddenNote} from "../../widgets/hidden_note";
 import {Loaded} from "../../widgets/loaded";
 import {showDialog} from "../../widgets/sheet";
 import {RecordBadge} from "../../widgets/values";
-import {InboxReminder, Remarks, listGaps, listShown} from "./data_content";
-import {exportData} from "./data_export";
-import {Withholding, WithholdingSheet} from "./data_withholding";
+import {ColumnValue} from "../column_value";
 import {EraseSheet, listAllowedErasures} from "../erasure/erase";
 import {UnsignedMark} from "../findings";
 import {History, deletionDay, readVersions} from "../history";
-import {MemberValue} from "../member_value";
 import {MissingRecord} from "../missing_record";
 import {ReadsSection} from "../reads";
 import {ExportButton} from "../record_table";
 import type {ReferenceSearch} from "../references";
+import {InboxReminder, Remarks, listGaps, listShown} from "./data_content";
+import {exportData} from "./data_export";
+import {Withholding, WithholdingSheet} from "./data_withholding";
 import {type Related, findRelated, isSearchedByText} from "./related";
 
 /** The data of nearly every person fits on one page, so that it can be printed at once. */
@@ -39,11 +39,11 @@ type Found = {records: Related[]; collections: Collection[]};
 type ContentProps = {record: Related; collections: Collection[]; withholding: Withholding};
 
 const Content = ({record, collections, withholding}: ContentProps) => <>
-  {listShown(record, collections).filter(({name}) => withholding.keepsColumn(record.collection, name)).map((member) => <>
+  {listShown(record, collections).filter(({name}) => withholding.keepsColumn(record.collection, name)).map((column) => <>
     <span class="pair">
-      <small>{member.label}</small> <MemberValue member={member} value={member.value}/>
-      {record.titles.has(member.name) && <> (<bdi>{record.titles.get(member.name)}</bdi>)</>}
-      <UnsignedMark name={member.name} signatures={record.sign_offs}/>
+      <small>{column.label}</small> <ColumnValue column={column} value={column.value}/>
+      {record.titles.has(column.name) && <> (<bdi>{record.titles.get(column.name)}</bdi>)</>}
+      <UnsignedMark name={column.name} signatures={record.sign_offs}/>
     </span>{" "}
   </>)}
 </>;

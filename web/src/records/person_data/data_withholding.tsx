@@ -2,25 +2,25 @@
 // The records and columns that the user keeps out of the export and the printout of all data.
 import type {Collection} from "jotchain/types";
 import type {VNode} from "preact";
-import {columnOf} from "../../registers/columns";
-import {type Member, listMembers} from "../../registers/members";
+import {type Column, listColumns} from "../../registers/columns";
+import {columnOf} from "../../registers/served_columns";
 import {describeCollection, entriesOf} from "../../state/descriptions";
 import {t} from "../../texts";
 import "../../texts/en/retiring";
 import {formatList, formatNumber, labelOf} from "../../texts/format";
 import {Sheet} from "../../widgets/sheet";
-import {listShown, nameWithTitle} from "./data_content";
 import {idOf} from "../references";
+import {listShown, nameWithTitle} from "./data_content";
 import type {Related} from "./related";
 
-type Table = {table: string; records: Related[]; columns: Member[]};
+type Table = {table: string; records: Related[]; columns: Column[]};
 
 /** Earlier versions can have columns that are now empty or removed.  A key names its record. */
 function listTables(all: Related[], collections: Collection[]): Table[] {
   return [...Map.groupBy(all, ({collection}) => collection)].map(([table, records]) => {
     const {key, removed} = describeCollection(table);
     const names = [
-      ...listMembers(table, collections).map(({name}) => name),
+      ...listColumns(table, collections).map(({name}) => name),
       ...records.flatMap(({value}) => entriesOf(value).map(([name]) => name)),
       ...removed,
     ].filter((name) => !key.includes(name) && columnOf(table, name) === name);

@@ -5,8 +5,8 @@ import {canonicalJson, isObject} from "jotchain/encoding";
 import type {Action, Collection, LedgerFunction, Outcome, RecordName, Row} from "jotchain/types";
 import {completeForDryRun} from "../../forms/reason";
 import {describeRefusal} from "../../forms/refusals";
-import {type Member, listMembers, listReferences} from "../../registers/members";
 import {findCollection} from "../../registers/arguments";
+import {type Column, listColumns, listReferences} from "../../registers/columns";
 import {readTitles} from "../../registers/titles";
 import {certificateKinds, isOfCertificate} from "../../state/certificates";
 import {
@@ -29,9 +29,9 @@ export type Related = Referrer & {
   erasures: Action[];
   /** Why the contract refuses its `erase`, for example because of a lock. */
   refusal?: string;
-  /** The members that the actions erase.  It is empty if they delete the whole record. */
+  /** The columns that the actions erase.  It is empty if they delete the whole record. */
   erasable: Set<string>;
-  /** By member, the names of the other records that it refers to. */
+  /** By column, the names of the other records that it refers to. */
   titles: Map<string, string>;
 };
 
@@ -42,16 +42,16 @@ const splitIntoParts = <T>(items: T[]) =>
   Array.from({length: Math.ceil(items.length / ACTIONS_PER_PART)},
     (_, part) => items.slice(part * ACTIONS_PER_PART, (part + 1) * ACTIONS_PER_PART));
 
-/** Returns the names of the members, at any depth, that have exactly this id. */
-function findMembersWith(id: string, value: unknown, name = ""): string[] {
-  if (Array.isArray(value)) return value.flatMap((item) => findMembersWith(id, item, name));
+/** Returns the names of the columns, at any depth, that have exactly this id. */
+function findColumnsWith(id: string, value: unknown, name = ""): string[] {
+  if (Array.isArray(value)) return value.flatMap((item) => findColumnsWith(id, item, name));
   if (!isObject(value)) return String(value) === id ? [name] : [];
-  return Object.entries(value).flatMap(([inner, member]) => findMembersWith(id, member, inner));
+  return Object.entries(value).flatMap(([inner, member]) => findColumnsWith(id, member, inner));
 }
 
 /** The loans of the book 17 are not data of the reader 17. */
 function rateReference(person: RecordName, collection: string, {key, value}: Row<unknown>) {
-  const targets = findMembersWith(person.key, value).map(findCollection);
+  const targets = findColumnsWith(person.key, value).map(findCollection);
   if (targets.includes(person.collection)) return "certain";
   const isInKey = collection !== person.collection && `/${key}/`.includes(`/${person.key}/`);
   if (targets.length ? targets.includes(undefined) : isInKey) return "possible";
@@ -106,17 +106,17 @@ function noteErasure(record: Related, action: Action, {changes}: Outcome) {
 }
 
 /** Reads only public names, because a print must not show the private values of other people. */
-async function addTitles(members: Member[], records: Related[], signal: AbortSignal) {
+async function addTitles(columns: Column[], records: Related[], signal: AbortSignal) {
   const titles =
-    await readTitles(members, records.map(({stored}) => stored), {private: false, signal});
+    await readTitles(columns, records.map(({stored}) => stored), {private: false, signal});
   for (const record of records) {
-    for (const member of members) {
-      const found = listReferences(member, memberOf(record.stored, member.name))
+    for (const column of columns) {
+      const found = listReferences(column, memberOf(record.stored, column.name))
         .flatMap(([target, key]) => {
           const title = titles.get(`${target}/${key}`) ?? key;
           return title === key ? [] : title;
         });
-      if (found.length > 0) record.titles.set(member.name, found.join(", "));
+      if (found.length > 0) record.titles.set(column.name, found.join(", "));
     }
   }
 }
@@ -193,9 +193,9 @@ export async function findRelated(persons: RecordName[], signal: AbortSignal) {
   await search.run(guessed.flat());
   const records = await addAllErasures([...search.found.values()], signal);
   for (const {name} of collections) {
-    const members =
-      listMembers(name, collections).filter(({target}) => target !== person.collection);
-    await addTitles(members, records.filter(({collection}) => collection === name), signal);
+    const columns =
+      listColumns(name, collections).filter(({target}) => target !== person.collection);
+    await addTitles(columns, records.filter(({collection}) => collection === name), signal);
   }
   return {collections, records, search};
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The chart above a grouped list.  A screen reader gets its figures as a table.
 import type {VNode} from "preact";
-import type {Member} from "../../registers/members";
+import type {Column} from "../../registers/columns";
 import type {View} from "../../state/list_views";
 import {useQuery} from "../../state/query";
 import {t} from "../../texts";
@@ -16,14 +16,14 @@ import type {LabelledPoint} from "./drawing";
 import {type Measure, POINTS_MAX, type Point, countErased, listPoints} from "./points";
 
 type Props = {list: ShownList; chart?: string; change: (part: Partial<View>) => void};
-type NamedMeasure = Measure & {member: Member; label: string};
+type NamedMeasure = Measure & {column: Column; label: string};
 
 /** The earliest or the latest date is no amount. */
-const listMeasures = ({members, totals}: ShownList): NamedMeasure[] =>
-  members.flatMap((member) => {
-    const kind = totals.get(member.name);
-    if (!kind || (isDayOrTime(member) && kind !== "count")) return [];
-    return {member, kind, name: member.name, label: `${member.label} (${t.grid.totalKinds[kind]})`};
+const listMeasures = ({columns, totals}: ShownList): NamedMeasure[] =>
+  columns.flatMap((column) => {
+    const kind = totals.get(column.name);
+    if (!kind || (isDayOrTime(column) && kind !== "count")) return [];
+    return {column, kind, name: column.name, label: `${column.label} (${t.grid.totalKinds[kind]})`};
   });
 
 export function ChartButton({list, chart, change}: Props): VNode | null {
@@ -53,7 +53,7 @@ function labelPoint(
   if (point.amount === null) return {...point, label, text: "–"};
   const text =
     measure && group
-      ? showTotal(measure.member, measure.kind, group.members[measure.name])
+      ? showTotal(measure.column, measure.kind, group.members[measure.name])
       : formatNumber(point.amount);
   return {...point, label, text};
 }
@@ -94,7 +94,7 @@ export function Chart({list, groups, chart = "", change}: Props & {groups: Group
   const words = t.grid.chart;
   const [wanted, name = ""] = chart.split(":");
   const shape = wanted === "line" ? "line" : "bar";
-  const by = listGroupings(list.members).find((one) => one.name === list.group)!;
+  const by = listGroupings(list.columns).find((one) => one.name === list.group)!;
   // The groups get a newly chosen total a moment later.
   const measures = listMeasures(list).filter((one) => Object.hasOwn(groups[0].members, one.name));
   const measure = measures.find((one) => one.name === name);

@@ -12,7 +12,7 @@ import {awaitRefusals, saveEach} from "../../bulk/save_each";
 import {describeUploadFailure, findMisfit} from "../../files/words";
 import {makeUpdate} from "../../forms/revisions";
 import type {TitledRecord} from "../../records/action_sheets";
-import {type Member, isRevision} from "../../registers/members";
+import {type Column, isRevision} from "../../registers/columns";
 import {mayChange} from "../../registers/rights";
 import {
   fileLimitsOf,
@@ -49,22 +49,22 @@ export type Match = {
   note?: string;
   replaced?: StoredFile;
 };
-export type Target = {called: LedgerFunction; member: Member};
+export type Target = {called: LedgerFunction; column: Column};
 
-export const listFileMembers = (called: LedgerFunction, members: Member[]): Member[] =>
-  members.filter(
+export const listFileColumns = (called: LedgerFunction, columns: Column[]): Column[] =>
+  columns.filter(
     ({name, scope}) =>
       mayChange(scope.name, name) && takesFiles(typeOfPart(typeOfRecord(called), name)),
   );
 
-export const listFiles = (record: unknown, {name}: Member): StoredFile[] =>
+export const listFiles = (record: unknown, {name}: Column): StoredFile[] =>
   [memberOf(record, name)].flat().filter(isFile);
 
 /** Tries each simple column, and a key of several.  The one that fits most files comes first. */
 export function listMatchings(
   files: File[],
   records: TitledRecord[],
-  members: Member[],
+  columns: Column[],
   titles: Titles,
 ): Matching[] {
   function match(label: string, listTexts: Matching["listTexts"]): Matching {
@@ -74,13 +74,13 @@ export function listMatchings(
     return {label, found, count, listTexts};
   }
   const {collection} = records[0];
-  const key = members.filter(({name}) => describeCollection(collection).key.includes(name));
-  const matchings = members
+  const key = columns.filter(({name}) => describeCollection(collection).key.includes(name));
+  const matchings = columns
     .filter((one) => !isRevision(one) && isSimple(one) && one.kind !== "bool")
-    .map((member) =>
-      match(member.label, ({shown}) => {
-        const value = memberOf(shown, member.name) ?? "";
-        return typeof value === "object" ? [] : [String(value), showValue(member, value, titles)];
+    .map((column) =>
+      match(column.label, ({shown}) => {
+        const value = memberOf(shown, column.name) ?? "";
+        return typeof value === "object" ? [] : [String(value), showValue(column, value, titles)];
       }),
     );
   if (key.length > 1)
@@ -104,7 +104,7 @@ async function hashFile(file: File): Promise<string> {
 async function compare(
   file: File,
   records: TitledRecord[],
-  {called, member}: Target,
+  {called, column}: Target,
 ): Promise<Match> {
   if (records.length !== 1)
     return {
@@ -113,16 +113,16 @@ async function compare(
       note: records.length ? t.folder.severalRecords : t.folder.noRecord,
     };
   const [record] = records;
-  const type = typeOfPart(typeOfRecord(called), member.name);
+  const type = typeOfPart(typeOfRecord(called), column.name);
   const misfit = findMisfit(file, fileLimitsOf(type.items ?? type));
   if (misfit) return {file, record, kind: "missed", note: misfit};
-  const stored = listFiles(record.shown, member);
+  const stored = listFiles(record.shown, column);
   const similar = stored.filter(({size}) => size === file.size).map(fileDetails);
   const hash = similar.length > 0 && (await hashFile(file));
   if (similar.some((one) => one?.sha256 === hash)) return {file, record, kind: "attached"};
-  if (member.isList && similar.includes(undefined))
+  if (column.isList && similar.includes(undefined))
     return {file, record, kind: "missed", note: t.folder.notComparable};
-  const replaced = stored.find((one) => !member.isList || fileDetails(one)?.name === file.name);
+  const replaced = stored.find((one) => !column.isList || fileDetails(one)?.name === file.name);
   return !replaced
     ? {file, record, kind: "new"}
     : {
@@ -148,7 +148,7 @@ export async function planFolder({found}: Matching, target: Target): Promise<Mat
   // Subfolders can have files of one name.
   const places = new Map<string, Match[]>();
   for (const match of matches.filter(({kind}) => kind !== "missed")) {
-    const place = JSON.stringify([match.record!.key, target.member.isList && match.file.name]);
+    const place = JSON.stringify([match.record!.key, target.column.isList && match.file.name]);
     places.set(place, [...(places.get(place) ?? []), match]);
   }
   for (const rivals of places.values())
@@ -165,12 +165,12 @@ type Upload = Target & {
 
 /** Uploads the files of one record, and returns the update that names them. */
 async function upload(matches: Match[], task: Upload): Promise<Action> {
-  const {called, member, signal} = task;
+  const {called, column, signal} = task;
   const {stored, shown} = matches[0].record!;
   const update = (value: unknown): Action =>
-    makeUpdate(called, stored, new Map([[member.name, value]]), {shown});
-  const readers = textsOf(update(memberOf(shown, member.name))[READERS]);
-  const files = listFiles(shown, member).filter(
+    makeUpdate(called, stored, new Map([[column.name, value]]), {shown});
+  const readers = textsOf(update(memberOf(shown, column.name))[READERS]);
+  const files = listFiles(shown, column).filter(
     (one) => !matches.some(({replaced}) => replaced === one),
   );
   for (const {file} of matches) {
@@ -178,14 +178,14 @@ async function upload(matches: Match[], task: Upload): Promise<Action> {
       // oxlint-disable-next-line no-await-in-loop -- a browser has only six connections to a node
       await uploadFile(client, file, {
         action: called.name,
-        argument: `record.${member.name}`,
+        argument: `record.${column.name}`,
         readers,
         signal,
       }),
     );
     task.onUploaded();
   }
-  return task.addReason(update(member.isList ? files : files[0]));
+  return task.addReason(update(column.isList ? files : files[0]));
 }
 
 /** Returns "" for each file that is now attached, and the reason for each that was refused. */

@@ -21,17 +21,17 @@ import {Field} from "../../ui/field";
 import {Progress} from "../../ui/progress";
 import {Pager} from "../../ui/table";
 import {Sheet, openDialog, showDialog} from "../../widgets/sheet";
+import type {ShownList} from "../shown_list";
 import {readDropped, selectFiles} from "./folder_files";
 import {
   type Match,
   type Matching,
   attachFiles,
-  listFileMembers,
+  listFileColumns,
   listFiles,
   listMatchings,
   planFolder,
 } from "./folder_plan";
-import type {ShownList} from "../shown_list";
 
 const PAGE_SIZE = 50;
 const KINDS = ["new", "replaces", "missed", "attached"] as const;
@@ -40,16 +40,16 @@ type Folder = {records: TitledRecord[]; matchings: Matching[]};
 type Props = {list: ShownList; called: LedgerFunction; dropped?: Promise<File[]>};
 
 async function readFolder(
-  {collection, options, members}: ShownList,
+  {collection, options, columns}: ShownList,
   files: File[],
 ): Promise<Folder> {
   const records = await readTitledRecords(collection, options);
   if (records.length === 0) throw new Error(t.common.nothingFound);
   const titles = await readTitles(
-    members,
+    columns,
     records.map(({shown}) => shown),
   );
-  return {records, matchings: listMatchings(files, records, members, titles)};
+  return {records, matchings: listMatchings(files, records, columns, titles)};
 }
 
 function Chooser({onChoose}: {onChoose: (files: Promise<File[]>) => void}): VNode {
@@ -169,15 +169,15 @@ const Select = ({label, options, index, onChange}: SelectProps): VNode => (
 type Run = {controller: AbortController; done: number; all: number};
 
 function MatchSheet({list, called, folder}: Props & {folder: Folder}): VNode {
-  const members = listFileMembers(called, list.members);
-  const [column, setColumn] = useState(0),
+  const columns = listFileColumns(called, list.columns);
+  const [columnIndex, setColumn] = useState(0),
     [target, setTarget] = useState(0);
   const [replaces, setReplaces] = useState(false);
   const [reason] = useState(() => new Reason([called]));
   const [run, setRun] = useState<Run>();
   const [result, setResult] = useState<{count: number; matches: Match[]}>();
-  const [member, matching] = [members[target], folder.matchings[column]];
-  const plan = useQuery([], () => planFolder(matching, {called, member}), [column, target]);
+  const [column, matching] = [columns[target], folder.matchings[columnIndex]];
+  const plan = useQuery([], () => planFolder(matching, {called, column}), [columnIndex, target]);
   const matches = plan.data ?? [];
   const replacing = matches.filter(({kind}) => kind === "replaces");
   const chosen = [...matches.filter(({kind}) => kind === "new"), ...(replaces ? replacing : [])];
@@ -190,7 +190,7 @@ function MatchSheet({list, called, folder}: Props & {folder: Folder}): VNode {
     const results = await staySignedIn(
       attachFiles(chosen, {
         called,
-        member,
+        column,
         addReason: reason.read(),
         signal: started.controller.signal,
         onUploaded: () => setRun({...started, done: ++started.done}),
@@ -213,7 +213,7 @@ function MatchSheet({list, called, folder}: Props & {folder: Folder}): VNode {
   }
   const matched = new Set(matches.filter(({kind}) => kind !== "missed").map(({record}) => record));
   const without = folder.records.filter(
-    (one) => !matched.has(one) && listFiles(one.shown, member).length === 0,
+    (one) => !matched.has(one) && listFiles(one.shown, column).length === 0,
   ).length;
   const isOpen = !run && !result;
   return (
@@ -241,16 +241,16 @@ function MatchSheet({list, called, folder}: Props & {folder: Folder}): VNode {
           <div class="row">
             <Select
               label={t.folder.matchWith}
-              index={column}
+              index={columnIndex}
               onChange={setColumn}
               options={folder.matchings.map(({label, count}) => t.folder.fits(label, count))}
             />
-            {members.length > 1 && (
+            {columns.length > 1 && (
               <Select
                 label={t.folder.attachAs}
                 index={target}
                 onChange={setTarget}
-                options={members.map(({label}) => label)}
+                options={columns.map(({label}) => label)}
               />
             )}
           </div>

@@ -4,8 +4,8 @@ import type {RefObject} from "preact";
 import {useLayoutEffect} from "preact/hooks";
 import {t} from "../../texts";
 import {findSign} from "../../texts/locale_spelling";
-import {copyRange} from "./copy";
 import type {Editing} from "../editing";
+import {copyRange} from "./copy";
 import {pasteRange} from "./paste";
 import {writeNumbers} from "./pasted_numbers";
 import {readRange} from "./range_text";
@@ -16,7 +16,7 @@ export function useClipboard(editing: Editing, scroller: RefObject<HTMLElement |
     function onEvent(event: ClipboardEvent): void {
       if (editing.editor.value || !scroller.current!.contains(document.activeElement)) return;
       const text = event.clipboardData!.getData("text/plain").replace(/\r?\n$/, "");
-      const {member, line} = sheet;
+      const {column, line} = sheet;
       if (line.kind === "header" || line.kind === "totals") return;
       event.preventDefault();
       // One value cannot be a whole new record.
@@ -24,11 +24,11 @@ export function useClipboard(editing: Editing, scroller: RefObject<HTMLElement |
         event.type === "paste" &&
         line.kind === "new" &&
         !/[\t\n]/.test(text) &&
-        !member?.choices &&
-        member?.kind !== "bool";
+        !column?.choices &&
+        column?.kind !== "bool";
       if (isEntry) {
         const cells = readRange(text, event.clipboardData!.getData("text/html"));
-        const [[entry]] = writeNumbers(cells, [member], findSign(t.locale, "decimal"));
+        const [[entry]] = writeNumbers(cells, [column], findSign(t.locale, "decimal"));
         return void editing.open({text: entry});
       }
       editing.leave();

@@ -7,9 +7,9 @@ import {sleep} from "jotchain/time";
 import type {Row} from "jotchain/types";
 import {membersOf} from "../../records/differences";
 import {reportFailure} from "../../records/failure";
-import {findHolder, findMark} from "../../registers/derived_values";
-import {type Member, isSignOff} from "../../registers/members";
 import {isEmptyList} from "../../registers/arguments";
+import {type Column, isSignOff} from "../../registers/columns";
+import {findHolder, findMark} from "../../registers/derived_values";
 import {labelChoice} from "../../registers/scope";
 import {showValue} from "../../registers/titles";
 import {memberOf, textOf} from "../../state/descriptions";
@@ -17,8 +17,8 @@ import {t} from "../../texts";
 import "../../texts/en/transfer";
 import {fold, formatNumber} from "../../texts/format";
 import {findSign} from "../../texts/locale_spelling";
-import {type CopiedCell, writeHtmlRange, writeRange} from "./range_text";
 import type {GridRange} from "../shown_list";
+import {type CopiedCell, writeHtmlRange, writeRange} from "./range_text";
 
 export const RANGE_ROWS_MAX = 10_000,
   RANGE_CHARACTERS_MAX = 4_000_000;
@@ -34,7 +34,7 @@ export function checkSize(rows: number, characters = 0): void {
 }
 
 /** The import takes a label only if it can mean nothing else. */
-function spellChoice({scope, path, choices}: Member, choice: string): string {
+function spellChoice({scope, path, choices}: Column, choice: string): string {
   const label = labelChoice(scope, path, choice);
   const isAmbiguous = choices!.some(
     (other) =>
@@ -44,35 +44,35 @@ function spellChoice({scope, path, choices}: Member, choice: string): string {
 }
 
 /** A reference has its key, because titles need not differ.  What the user cannot read is empty. */
-function spell(member: Member, value: unknown): string {
-  if (member.isDerived && (value === null || findMark(value))) return "";
+function spell(column: Column, value: unknown): string {
+  if (column.isDerived && (value === null || findMark(value))) return "";
   const items = [value].flat();
   if (items.length > 0 && items.every(isFile))
-    return items.map((file) => showValue(member, file)).join(", ");
+    return items.map((file) => showValue(column, file)).join(", ");
   if (value === undefined || isEmptyList(value) || findDigests(value).length > 0) return "";
-  if (isSignOff(member)) return textOf(memberOf(value, "meaning"));
+  if (isSignOff(column)) return textOf(memberOf(value, "meaning"));
   if (typeof value === "object") return canonicalJson(value);
-  if (typeof value !== "string" || member.isOwner) return showValue(member, value);
-  if (member.choices) return spellChoice(member, value);
-  return member.kind === "date" ? value : (member.type.edit?.(value) ?? value);
+  if (typeof value !== "string" || column.isOwner) return showValue(column, value);
+  if (column.choices) return spellChoice(column, value);
+  return column.kind === "date" ? value : (column.type.edit?.(value) ?? value);
 }
 
-export function copyCell(member: Member, record: unknown): CopiedCell {
-  const value = membersOf(record).get(member.name);
-  const [text, stored] = [spell(member, value), String(value)];
-  const isNumber = member.type.cellClass === "number" || typeof value === "number";
+export function copyCell(column: Column, record: unknown): CopiedCell {
+  const value = membersOf(record).get(column.name);
+  const [text, stored] = [spell(column, value), String(value)];
+  const isNumber = column.type.cellClass === "number" || typeof value === "number";
   if (isNumber && /^-?[\d.]+$/.test(stored) && stored.replace(/\D/g, "").length <= DIGITS_MAX)
     return {text, kind: "number", value: stored};
-  const isDate = member.kind === "date" && text === value && text >= FIRST_DAY;
+  const isDate = column.kind === "date" && text === value && text >= FIRST_DAY;
   return isDate ? {text, kind: "date", value: text} : {text, kind: "text"};
 }
 
 function writeFlavours(range: GridRange, rows: Row<unknown>[]): Record<string, string> {
-  const columns = range.list.columns.slice(range.column, range.column + range.columnCount);
+  const columns = range.list.gridColumns.slice(range.column, range.column + range.columnCount);
   const cells = rows.map((row) =>
-    columns.map(({member}, index): CopiedCell =>
-      member
-        ? copyCell(member, findHolder(member, row))
+    columns.map(({column}, index): CopiedCell =>
+      column
+        ? copyCell(column, findHolder(column, row))
         : {text: range.column + index === 0 ? row.key : "", kind: "text"},
     ),
   );

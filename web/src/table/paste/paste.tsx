@@ -15,23 +15,23 @@ import {Source} from "../../import/source";
 import {reportFailure} from "../../records/failure";
 import {stepsOf} from "../../records/steps";
 import {changes} from "../../state/change_list";
-import {waitUntil} from "../../state/wait_until";
 import {VALUES_ONLY, readRecords} from "../../state/records";
 import {useLeaveWarning} from "../../state/router";
 import {isInTerminal, walletId} from "../../state/session";
+import {waitUntil} from "../../state/wait_until";
 import {t} from "../../texts";
 import "../../texts/en/pages";
 import "../../texts/en/transfer";
 import {findSign} from "../../texts/locale_spelling";
 import {Progress} from "../../ui/progress";
 import {openDialog, showDialog} from "../../widgets/sheet";
+import type {GridRange} from "../shown_list";
 import {checkSize} from "./copy";
 import {PastePlan} from "./paste_plan";
 import {PastePreview} from "./paste_preview";
 import {writeNumbers} from "./pasted_numbers";
 import {type Records, fillSelection} from "./pasted_rows";
 import {findDecimalMark, readRange} from "./range_text";
-import type {GridRange} from "../shown_list";
 
 const pastes = new TaskQueue();
 const openPastes = signal(0);
@@ -194,9 +194,9 @@ export function pasteRange(range: GridRange, data: DataTransfer): void {
     );
     // A range that the grid has copied shows its exact numbers.
     const ownMark = findDecimalMark(html);
-    const columns = ownMark ? [] : range.list.columns.slice(range.column);
-    const members = columns.map(({member}) => member);
-    const cells = writeNumbers(filled, members, findSign(t.locale, "decimal"));
+    const gridColumns = ownMark ? [] : range.list.gridColumns.slice(range.column);
+    const columns = gridColumns.map(({column}) => column);
+    const cells = writeNumbers(filled, columns, findSign(t.locale, "decimal"));
     const keys = (await range.readRows(cells.length)).map(({key}) => key);
     await pastes.run(() => paste(range, cells, keys, ownMark));
   }

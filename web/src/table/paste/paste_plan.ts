@@ -6,9 +6,9 @@ import {findCreate, findUpdate} from "../../forms/revisions";
 import {type Field, listFields} from "../../import/field";
 import {type Finding, asText, isChange} from "../../import/row";
 import {listGivenSignOffs} from "../../records/offers";
-import {isComputed, isReplaced, listFormulas} from "../../registers/columns";
-import type {Member} from "../../registers/members";
+import type {Column} from "../../registers/columns";
 import {listFirstStates, mayChange} from "../../registers/rights";
+import {isComputed, isReplaced, listFormulas} from "../../registers/served_columns";
 import {typeOfRecord} from "../../registers/served_types";
 import {showValue} from "../../registers/titles";
 import {describeCollection} from "../../state/descriptions";
@@ -16,10 +16,10 @@ import {t} from "../../texts";
 import "../../texts/en/transfer";
 import {fold, formatList} from "../../texts/format";
 import {escapeFormulas, quoteCell} from "../../ui/download";
-import {copyCell} from "./copy";
-import {type Cell, type PasteTarget, type PastedRow, type Records, matchRow} from "./pasted_rows";
 import {explainColumn} from "../read_only";
 import {type GridRange, type ShownList, findFilterValue} from "../shown_list";
+import {copyCell} from "./copy";
+import {type Cell, type PasteTarget, type PastedRow, type Records, matchRow} from "./pasted_rows";
 
 /** The header is row 1 of the file. */
 const FIRST_ROW = 2;
@@ -34,36 +34,45 @@ export class PastePlan {
   #lines: PastedRow[];
   /** These follow the fields.  The importer only compares them with its results. */
   #computed: string[];
-  #members: Member[];
+  #members: Column[];
   #collection: string;
 
   /** `keys` are those of the records below the first pasted rows, which `known` must have. */
-  constructor({list, column}: GridRange, cells: string[][], keys: string[], known: Records) {
+  constructor(
+    {list, column: columnIndex}: GridRange,
+    cells: string[][],
+    keys: string[],
+    known: Records,
+  ) {
     const {key} = describeCollection(list.collection);
     const [create, update] = [findCreate(list.collection), findUpdate(list.collection)];
     if (!create && !update)
       throw new Error(
-        `${t.clipboard.notAllowed} ${explainColumn(list.collection, false, list.columns[column]?.member)}`,
+        `${t.clipboard.notAllowed} ${explainColumn(list.collection, false, list.gridColumns[columnIndex]?.column)}`,
       );
-    [this.#collection, this.#members] = [list.collection, list.members];
+    [this.#collection, this.#members] = [list.collection, list.columns];
 
     const width = Math.max(...cells.map((row) => row.findLastIndex(Boolean) + 1));
-    const columns = list.columns.slice(column, column + Math.max(width, cells[0].length));
-    if (width > columns.length) this.#notes.add(t.clipboard.tooWide(width - columns.length));
+    const gridColumns = list.gridColumns.slice(
+      columnIndex,
+      columnIndex + Math.max(width, cells[0].length),
+    );
+    if (width > gridColumns.length)
+      this.#notes.add(t.clipboard.tooWide(width - gridColumns.length));
     if (cells.some((row) => row.length !== cells[0].length)) this.#notes.add(t.clipboard.ragged);
-    if (columns.every((one, at) => fold(one.title) === fold(cells[0][at]?.trim() ?? "")))
+    if (gridColumns.every((one, at) => fold(one.title) === fold(cells[0][at]?.trim() ?? "")))
       this.#notes.add(t.clipboard.hasHeader);
-    const members = columns.flatMap(({member}) => member ?? []);
+    const columns = gridColumns.flatMap(({column}) => column ?? []);
     const table: PasteTarget = {
       key,
-      members: list.members,
+      columns: list.columns,
       known,
-      spell: (member, record) => copyCell(member, record).text,
+      spell: (column, record) => copyCell(column, record).text,
     };
     this.#lines = cells.map((row, index) =>
       matchRow(
-        columns.flatMap(({member}, at): Cell[] =>
-          member && at < row.length ? [[member, row[at]]] : [],
+        gridColumns.flatMap(({column}, at): Cell[] =>
+          column && at < row.length ? [[column, row[at]]] : [],
         ),
         known.get(keys[index]),
         table,
@@ -73,26 +82,26 @@ export class PastePlan {
       this.#notes.add(t.clipboard.otherKeys(this.#label(key)));
 
     const paths = new Set(listFields((create ?? update)!).map(({path}) => path));
-    const isSettable = ({name}: Member): boolean =>
+    const isSettable = ({name}: Column): boolean =>
       paths.has(pathOf(name)) && !isReplaced(list.collection, name);
     this.#computed = listFormulas(list.collection)
       .map(([name]) => name)
       .filter((name) => this.#isPasted(name));
-    const fixed = members.filter(
-      (member) =>
-        this.#isPasted(member.name) &&
-        !isComputed(list.collection, member.name) &&
-        !isSettable(member),
+    const fixed = columns.filter(
+      (column) =>
+        this.#isPasted(column.name) &&
+        !isComputed(list.collection, column.name) &&
+        !isSettable(column),
     );
     const isEmpty = this.isEmpty;
     for (const {texts} of this.#lines) for (const {name} of fixed) texts.delete(name);
-    const refusals = members.filter(isSettable).flatMap((member) => this.#dropForbidden(member));
+    const refusals = columns.filter(isSettable).flatMap((column) => this.#dropForbidden(column));
     if (this.isEmpty && !isEmpty) throw new Error(refusals.join(" ") || t.clipboard.noColumns);
     for (const refusal of refusals) this.#notes.add(refusal);
     if (fixed.length > 0)
       this.#notes.add(t.clipboard.readOnly(this.#label(fixed.map(({name}) => name))));
 
-    for (const member of list.members.filter(isSettable)) this.#addFilterValue(list, member);
+    for (const column of list.columns.filter(isSettable)) this.#addFilterValue(list, column);
     for (const [name, state] of listFirstStates(list.collection))
       for (const {record, texts} of this.#lines)
         if (!record && texts.size > 0) texts.set(name, escapeFormulas(state));
@@ -169,14 +178,14 @@ export class PastePlan {
   /** The importer also warns of the stored keys and values that the file repeats. */
   hasWarning({warnings = []}: Finding): boolean {
     return warnings.some(
-      ({column = 0}) =>
-        !this.fields[column - 1] || this.#isPasted(this.fields[column - 1].steps[1]),
+      ({column: columnIndex = 0}) =>
+        !this.fields[columnIndex - 1] || this.#isPasted(this.fields[columnIndex - 1].steps[1]),
     );
   }
 
   /** Leaves out the cells of a column that the user's rights do not cover, and says why. */
-  #dropForbidden(member: Member): string[] {
-    const [collection, {name}] = [this.#collection, member];
+  #dropForbidden(column: Column): string[] {
+    const [collection, {name}] = [this.#collection, column];
     if (describeCollection(collection).key.includes(name)) return [];
     const first = listFirstStates(collection).get(name);
     const dropped = this.#lines.filter(
@@ -184,19 +193,19 @@ export class PastePlan {
         texts.has(name) &&
         (record
           ? !mayChange(collection, name)
-          : first && texts.get(name) !== showValue(member, first)),
+          : first && texts.get(name) !== showValue(column, first)),
     );
     for (const {texts} of dropped) texts.delete(name);
     return [...new Set(dropped.map(({record}) => !record))].map((isNew) =>
-      explainColumn(collection, isNew, member),
+      explainColumn(collection, isNew, column),
     );
   }
 
-  #addFilterValue(list: ShownList, member: Member): void {
-    const {name} = member;
-    const value = findFilterValue(list, member);
+  #addFilterValue(list: ShownList, column: Column): void {
+    const {name} = column;
+    const value = findFilterValue(list, column);
     if (value === undefined) return;
-    const text = escapeFormulas(copyCell(member, {[name]: value}).text);
+    const text = escapeFormulas(copyCell(column, {[name]: value}).text);
     const isKey = describeCollection(list.collection).key.includes(name);
     for (const {record, texts, ownKey} of this.#lines) {
       // A key that comes only from filters would make a new row replace a record.
@@ -211,17 +220,17 @@ export class PastePlan {
 
   #label(names: string[]): string {
     return formatList(
-      names.map((name) => this.#members.find((member) => member.name === name)?.label ?? name),
+      names.map((name) => this.#members.find((column) => column.name === name)?.label ?? name),
     );
   }
 
   #writeCell({record, texts}: PastedRow, field: Field): string {
     const [, name, ...inner] = field.steps;
     if (texts.has(name)) return texts.get(name)!;
-    const member = this.#members.find((one) => one.name === name);
+    const column = this.#members.find((one) => one.name === name);
     return escapeFormulas(
-      member && inner.length === 0
-        ? copyCell(member, record?.value).text
+      column && inner.length === 0
+        ? copyCell(column, record?.value).text
         : asText(field.getFrom({record: record?.value})),
     );
   }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A spreadsheet copies a number as it shows it: rounded, and with a currency.  A column of numbers
 // gets the number itself.  Any other text stays, so that the importer reads or refuses it.
-import type {Member} from "../../registers/members";
+import type {Column} from "../../registers/columns";
 import type {SheetCell} from "./html_table";
 
 /** A spreadsheet has this many digits.  Further ones come from its binary arithmetic. */
@@ -10,9 +10,9 @@ const EXACT = new Intl.NumberFormat("en", {maximumSignificantDigits: 15, useGrou
 const CURRENCY = /[A-Z]{0,2}(?![¢￠])\p{Sc}/u;
 const NUMBER = /^[-−+(]?\d[\d.,'’\s]*\)?$/;
 
-/** Returns nothing unless the member is a number. */
-const countDecimals = (member?: Member): number | undefined =>
-  member?.kind === "int" ? 0 : member?.kind === "decimal" ? member.declared.decimals : undefined;
+/** Returns nothing unless the column is a number. */
+const countDecimals = (column?: Column): number | undefined =>
+  column?.kind === "int" ? 0 : column?.kind === "decimal" ? column.declared.decimals : undefined;
 
 function removeCurrency(text: string): string {
   const parts = text.split(CURRENCY).map((part) => part.trim());
@@ -43,19 +43,23 @@ function writeNumber({text, value}: SheetCell, decimals: number, mark: string): 
   return fraction ? whole + mark + fraction + (fraction.length === 3 ? "0" : "") : whole;
 }
 
-/** `members` are those of the columns below the cells, and `mark` is the user's decimal mark. */
+/** `columns` are those below the cells, and `mark` is the user's decimal mark. */
 export function writeNumbers(
   rows: SheetCell[][],
-  members: (Member | undefined)[],
+  columns: (Column | undefined)[],
   mark: string,
 ): string[][] {
-  const decimals = members.map((member, column) => {
-    const currencies = new Set(rows.flatMap((row) => CURRENCY.exec(row[column]?.text ?? "") ?? []));
-    return currencies.size > 1 ? undefined : countDecimals(member);
+  const decimals = columns.map((column, columnIndex) => {
+    const currencies = new Set(
+      rows.flatMap((row) => CURRENCY.exec(row[columnIndex]?.text ?? "") ?? []),
+    );
+    return currencies.size > 1 ? undefined : countDecimals(column);
   });
   return rows.map((row) =>
-    row.map((cell, column) =>
-      decimals[column] === undefined ? cell.text : writeNumber(cell, decimals[column], mark),
+    row.map((cell, columnIndex) =>
+      decimals[columnIndex] === undefined
+        ? cell.text
+        : writeNumber(cell, decimals[columnIndex], mark),
     ),
   );
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says which record each pasted row means, and which of its cells it changes.
 import type {Row} from "jotchain/types";
+import type {Column} from "../../registers/columns";
 import {findHolder} from "../../registers/derived_values";
-import type {Member} from "../../registers/members";
 import {cleanText} from "../../texts/unicode";
 import {escapeFormulas} from "../../ui/download";
 import type {GridRange} from "../shown_list";
@@ -13,16 +13,16 @@ import type {GridRange} from "../shown_list";
  */
 export type PastedRow = {record?: Row<unknown>; texts: Map<string, string>; ownKey?: string};
 
-export type Cell = [Member, string];
+export type Cell = [Column, string];
 export type Records = Map<string, Row<unknown>>;
 
 export type PasteTarget = {
-  /** The names of the members that form the key. */
+  /** The names of the columns that form the key. */
   key: string[];
-  members: Member[];
+  columns: Column[];
   known: Records;
   /** Returns the text that copying the cell would give. */
-  spell: (member: Member, record: unknown) => string;
+  spell: (column: Column, record: unknown) => string;
 };
 
 /** Repeats the cells if they fit into the selection several times, as a single one does. */
@@ -50,8 +50,8 @@ export function matchRow(
 ): PastedRow {
   const isKey = ([{name}]: Cell): boolean => table.key.includes(name);
   const select = (record?: Row<unknown>): Cell[] =>
-    cells.filter(([member, text]) => {
-      const shown = table.spell(member, findHolder(member, record));
+    cells.filter(([column, text]) => {
+      const shown = table.spell(column, findHolder(column, record));
       return text !== shown && text !== escapeFormulas(shown);
     });
   const toTexts = (some: Cell[]): Map<string, string> =>
@@ -61,10 +61,10 @@ export function matchRow(
     select(record).filter((one) => !isKey(one));
   if (pastedKey.size === 0) return {record: below, texts: toTexts(selectValues(below))};
   const key = table.key
-    .flatMap((name) => table.members.filter((one) => one.name === name))
-    .map((member): Cell => [
-      member,
-      pastedKey.get(member.name) ?? escapeFormulas(table.spell(member, below?.value)),
+    .flatMap((name) => table.columns.filter((one) => one.name === name))
+    .map((column): Cell => [
+      column,
+      pastedKey.get(column.name) ?? escapeFormulas(table.spell(column, below?.value)),
     ]);
   const ownKey = writeKey(key);
   const record = table.known.get(ownKey);

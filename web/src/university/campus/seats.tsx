@@ -5,14 +5,14 @@ import {useState} from "preact/hooks";
 import {findChange} from "../../state/change_list";
 import {mayCall, mayRead} from "../../state/network";
 import {t} from "../../texts";
-import {HiddenNote} from "../../widgets/hidden_note";
-import {Value} from "../../widgets/untyped_value";
-import "../texts/en_pages";
 import {labelOf} from "../../texts/format";
 import {compareTexts} from "../../texts/unicode";
 import {Button} from "../../ui/basics";
-import {type Column, Pager, type Sorting, Table} from "../../ui/table";
+import {Pager, type Sorting, Table, type TableColumn} from "../../ui/table";
+import {HiddenNote} from "../../widgets/hidden_note";
+import {Value} from "../../widgets/untyped_value";
 import {RecordBadge} from "../../widgets/values";
+import "../texts/en_pages";
 import {type Seat, readText} from "./data";
 import {EntryLink} from "./entry_link";
 import {cancelEnrolment} from "./sheets";
@@ -26,7 +26,7 @@ export const HiddenSeatsNote = () =>
 export const GradeBadge = ({seat: {key, value}}: {seat: Row<Seat>}) =>
   <RecordBadge collection="grades" id={key} height={value.grade?.height}/>;
 
-export const nameColumn = (member: "student" | "course"): Column<Seat> => ({
+export const nameColumn = (member: "student" | "course"): TableColumn<Seat> => ({
   title: labelOf(member),
   cell: ({key, value, height}) => <>
     <EntryLink collection={`${member}s`} id={value[member]} name={value.name}/>
@@ -35,10 +35,10 @@ export const nameColumn = (member: "student" | "course"): Column<Seat> => ({
   </>,
 });
 
-export const idColumn = (): Column<Seat> =>
+export const idColumn = (): TableColumn<Seat> =>
   ({title: labelOf("id"), cell: ({value}) => <bdi class="brief">{value.student}</bdi>});
 
-export const gradeColumn = (): Column<Seat> => ({
+export const gradeColumn = (): TableColumn<Seat> => ({
   title: labelOf("grade"),
   cell: (seat) => <>
     {seat.value.grade ? <b><Value value={seat.value.grade.value.grade} isPrivate/></b>
@@ -48,14 +48,14 @@ export const gradeColumn = (): Column<Seat> => ({
 });
 
 /** There is none if the user or the contract of the network cannot cancel enrolments. */
-export const cancelColumns = (): Column<Seat>[] => !mayCall("cancel_enrolment") ? [] : [{
+export const cancelColumns = (): TableColumn<Seat>[] => !mayCall("cancel_enrolment") ? [] : [{
   title: t.campus.enrolment, class: "unprinted",
   cell: (seat) =>
     <Button class="quiet" onClick={() => cancelEnrolment(seat)}>{t.campus.cancelEnrolment}</Button>,
 }];
 
 type SeatTableProps = {
-  seats: Row<Seat>[]; columns: Column<Seat>[]; class?: string; sorting?: Sorting;
+  seats: Row<Seat>[]; columns: TableColumn<Seat>[]; class?: string; sorting?: Sorting;
 };
 
 export function SeatTable({seats, ...rest}: SeatTableProps) {

@@ -1,28 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {Row} from "jotchain/types";
 import type {VNode} from "preact";
+import type {RecordAdditions} from "../../records/additions";
+import type {TickedAction} from "../../records/ticked";
+import {mayCall, mayRead} from "../../state/network";
+import {type PageProps, linkTo, linkToRecord, navigate} from "../../state/router";
+import {Records} from "../../table/records_page";
+import {t} from "../../texts";
+import "../../texts/en/forms";
+import {Empty} from "../../ui/basics";
+import type {TableColumn} from "../../ui/table";
+import {Loaded} from "../../widgets/loaded";
 import {Value} from "../../widgets/untyped_value";
 import {
   IssueButton, OutdatedNote, StudentCertificates, labelIssue, mayIssue,
 } from "../certificates/notices";
-import type {RecordAdditions} from "../../records/additions";
-import type {TickedAction} from "../../records/ticked";
-import {Records} from "../../table/records_page";
-import {mayCall, mayRead} from "../../state/network";
-import {type PageProps, linkTo, linkToRecord, navigate} from "../../state/router";
-import {t} from "../../texts";
-import "../../texts/en/forms";
 import "../texts/en_pages";
-import {Empty} from "../../ui/basics";
-import type {Column} from "../../ui/table";
-import {Loaded} from "../../widgets/loaded";
 import {type Entry, type Seat, readText, useSeats} from "./data";
 import {AddButton, CallButton, EnrolButton, ImportButton, openEnrolment} from "./parts";
 import {HiddenSeatsNote, SeatTable, cancelColumns, gradeColumn, nameColumn} from "./seats";
 import {changeId} from "./sheets";
 
 function CoursesOf({student}: {student: string}) {
-  const gradedBy: Column<Seat> = {title: t.campus.gradedBy, class: "under wide",
+  const gradedBy: TableColumn<Seat> = {title: t.campus.gradedBy, class: "under wide",
     cell: ({key, value: {grade}}) => grade && <>
       <Value value={grade.value.by}/>
       {" · "}<a href={linkToRecord("grades", key)}>{t.records.history}</a>

@@ -2,16 +2,16 @@
 import type {CellStates} from "jotchain/types";
 import type {ComponentChildren as Children, VNode} from "preact";
 import {useState} from "preact/hooks";
-import {isConcealed} from "../registers/concealed";
-import {showFormula} from "../registers/derived";
 import {
-  type Member,
-  findMember,
+  type Column,
+  findOrMakeColumn,
   isForPeople,
   isMain,
   isSignOff,
   isTechnical,
-} from "../registers/members";
+} from "../registers/columns";
+import {isConcealed} from "../registers/concealed";
+import {showFormula} from "../registers/derived";
 import {hintIn, scopeOfCollection} from "../registers/scope";
 import type {Titles} from "../registers/titles";
 import {applyStates} from "../state/cells";
@@ -21,24 +21,24 @@ import "../texts/en/columns";
 import "../texts/en/forms";
 import "../texts/en/register";
 import {Button, Facts, Icon} from "../ui/basics";
+import {FullValue} from "./column_value";
 import {membersOf} from "./differences";
 import {type Signatures, UnsignedMark} from "./findings";
-import {FullValue} from "./member_value";
 
 type Props = CellStates & {
   collection: string;
-  members: Member[];
+  columns: Column[];
   value?: unknown;
   /** The results of the derived columns.  Without it, they have no lines. */
   derived?: unknown;
   titles?: Titles;
   signatures?: Signatures;
-  /** Selects the members.  By default, it leaves out the revision, sign-offs and concealed ones. */
-  shows?: (member: Member) => boolean;
+  /** Selects the columns.  By default, it leaves out the revision, sign-offs and concealed ones. */
+  shows?: (column: Column) => boolean;
 };
 
-export const isOrdinary = (member: Member): boolean =>
-  isForPeople(member) && !isSignOff(member) && !isConcealed(member);
+export const isOrdinary = (column: Column): boolean =>
+  isForPeople(column) && !isSignOff(column) && !isConcealed(column);
 
 /** What the author of the contract says about a table or a column. */
 export const Comment = ({text}: {text: string}): VNode | null =>
@@ -48,24 +48,24 @@ export const Comment = ({text}: {text: string}): VNode | null =>
     </p>
   ) : null;
 
-type Line = {member: Member; hasValue: boolean; value: unknown};
+type Line = {column: Column; hasValue: boolean; value: unknown};
 
-/** A declared member also has its line while it is empty. */
+/** A declared column also has its line while it is empty. */
 function listLines(props: Props): Line[] {
-  const {collection, members, value, shows = isOrdinary} = props;
+  const {collection, columns, value, shows = isOrdinary} = props;
   const scope = scopeOfCollection(collection);
   const values = membersOf(applyStates(value, props));
   for (const [name, result] of entriesOf(props.derived))
     if (result !== null) values.set(name, result);
-  const names = new Set([...members.map(({name}) => name), ...values.keys()]);
+  const names = new Set([...columns.map(({name}) => name), ...values.keys()]);
   return [...names]
     .filter((name) => scope.isDescribed || values.has(name))
-    .map((name) => findMember(members, scope, [name]))
-    .filter((member) => shows(member) && (!member.isDerived || props.derived))
-    .map((member) => ({member, hasValue: values.has(member.name), value: values.get(member.name)}));
+    .map((name) => findOrMakeColumn(columns, scope, [name]))
+    .filter((column) => shows(column) && (!column.isDerived || props.derived))
+    .map((column) => ({column, hasValue: values.has(column.name), value: values.get(column.name)}));
 }
 
-const awaitsConversion = ({missing}: Props, {name}: Member): boolean =>
+const awaitsConversion = ({missing}: Props, {name}: Column): boolean =>
   missing?.[name] === "not_converted";
 
 function Lines(props: Props & {lines: Line[]; showsFormulas: boolean}): VNode {
@@ -78,24 +78,24 @@ function Lines(props: Props & {lines: Line[]; showsFormulas: boolean}): VNode {
   return (
     <Facts
       class="members"
-      rows={lines.map(({member, hasValue, value}) => [
+      rows={lines.map(({column, hasValue, value}) => [
         <>
-          {member.label}
-          {member.isPrivate && lock}
+          {column.label}
+          {column.isPrivate && lock}
         </>,
         <>
           {hasValue ? (
-            <FullValue member={member} value={value} titles={titles} />
-          ) : awaitsConversion(props, member) ? (
+            <FullValue column={column} value={value} titles={titles} />
+          ) : awaitsConversion(props, column) ? (
             <span class="sealed">{t.formula.marks.not_converted}</span>
           ) : (
             <span class="under">{t.records.empty}</span>
           )}
-          {showsFormulas && member.isDerived && (
-            <small class="under formula unprinted">= {showFormula(collection, member.name)}</small>
+          {showsFormulas && column.isDerived && (
+            <small class="under formula unprinted">= {showFormula(collection, column.name)}</small>
           )}
-          <UnsignedMark name={member.name} signatures={props.signatures} />
-          {hasValue && <Comment text={hintIn(member.scope, member.path)} />}
+          <UnsignedMark name={column.name} signatures={props.signatures} />
+          {hasValue && <Comment text={hintIn(column.scope, column.path)} />}
         </>,
       ])}
     />
@@ -107,7 +107,7 @@ function useFormulas(lines: Line[]): [boolean, VNode | false] {
   const [isOn, setOn] = useState(false);
   return [
     isOn,
-    lines.some(({member}) => member.isDerived) && (
+    lines.some(({column}) => column.isDerived) && (
       <Button class="quiet unprinted" icon="function" onClick={() => setOn(!isOn)}>
         {isOn ? t.register.hideFormulas : t.register.showFormulas}
       </Button>
@@ -115,8 +115,8 @@ function useFormulas(lines: Line[]): [boolean, VNode | false] {
   ];
 }
 
-/** All members of a record. */
-export function MemberFacts(props: Props): VNode {
+/** All columns of a record. */
+export function ColumnFacts(props: Props): VNode {
   const lines = listLines(props);
   const [showsFormulas, button] = useFormulas(lines);
   return (
@@ -129,14 +129,14 @@ export function MemberFacts(props: Props): VNode {
 
 type ArrangedProps = Props & {choices: Children; isBusy: boolean; children: Children};
 
-/** The main members, what the user chooses from, and the rest.  Empty and technical ones are folded. */
+/** The main columns, what the user chooses from, and the rest.  Empty and technical ones are folded. */
 export function ArrangedFacts({choices, isBusy, children, ...props}: ArrangedProps): VNode {
   const all = listLines(props);
   const [showsFormulas, button] = useFormulas(all);
   const [isUnfolded, setUnfolded] = useState(false);
-  const isFolded = ({member, hasValue}: Line): boolean =>
-    isTechnical(member) || (!hasValue && !awaitsConversion(props, member));
-  const main = all.filter((line) => isMain(line.member) && !isFolded(line));
+  const isFolded = ({column, hasValue}: Line): boolean =>
+    isTechnical(column) || (!hasValue && !awaitsConversion(props, column));
+  const main = all.filter((line) => isMain(line.column) && !isFolded(line));
   const rest = all.filter((line) => !main.includes(line) && (isUnfolded || !isFolded(line)));
   return (
     <>

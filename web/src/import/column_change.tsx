@@ -2,8 +2,8 @@
 // Shows what a row changes in one member, in the words that the page of the record has.
 import {findDigests} from "jotchain/disclosures";
 import type {JSX} from "preact";
-import {MemberValue} from "../records/member_value";
-import {findMember, listMembers} from "../registers/members";
+import {ColumnValue} from "../records/column_value";
+import {findOrMakeColumn, listColumns} from "../registers/columns";
 import {labelIn, scopeOf} from "../registers/scope";
 import {readTitles} from "../registers/titles";
 import {useQuery} from "../state/query";
@@ -13,18 +13,18 @@ import type {Source} from "./source";
 
 type Props = Difference & {source: Source};
 
-export function MemberChange({source, member: name, before, after}: Props): JSX.Element {
+export function ColumnChange({source, member: name, before, after}: Props): JSX.Element {
   const scope = scopeOf(source.target);
   const path = [name || "value"];
-  const member = findMember(scope.verb ? listMembers(scope.name) : [], scope, path);
+  const column = findOrMakeColumn(scope.verb ? listColumns(scope.name) : [], scope, path);
   const records = [{[name]: before}, {[name]: after}];
   const {data: titles} = useQuery(
     [],
-    (signal) => readTitles(scope.verb ? [member] : [], records, {signal}),
+    (signal) => readTitles(scope.verb ? [column] : [], records, {signal}),
     records,
   );
   const show = (value: unknown): JSX.Element => (
-    <MemberValue member={member} value={value} titles={titles} isPlain />
+    <ColumnValue column={column} value={value} titles={titles} isPlain />
   );
   return (
     <p class="hint">

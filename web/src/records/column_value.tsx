@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-// Shows the value of a member as its type asks for.
+// Shows the value of a column as its type asks for.
 import {isSealed} from "jotchain/disclosures";
 import {isObject} from "jotchain/encoding";
 import {isFile} from "jotchain/file_values";
 import type {VNode} from "preact";
 import {FileName} from "../files/file_name";
 import {FileCard, FileLink} from "../files/file_value";
+import {type Column, findOrMakeColumn} from "../registers/columns";
 import {findMark} from "../registers/derived_values";
-import {type Member, findMember} from "../registers/members";
 import {colourChoice} from "../registers/scope";
 import {type Titles, showValue} from "../registers/titles";
 import {entriesOf, memberOf, textOf} from "../state/descriptions";
@@ -20,7 +20,7 @@ import {Affiliation} from "../widgets/values";
 import {isWebAddress} from "./web_address";
 
 export type ValueProps = {
-  member: Member;
+  column: Column;
   value: unknown;
   titles?: Titles;
   /** A reference or a file is not a link. */
@@ -30,28 +30,28 @@ export type ValueProps = {
 /** For choices without a colour of their own.  None of these looks like a verdict. */
 const NEUTRAL_COLOURS = ["blue", "purple", "brown", "grey"];
 
-/** Returns the members that an object has, in their order. */
+/** Returns the columns that an object has, in their order. */
 export function listParts(
-  {members, scope, path}: Pick<Member, "members" | "scope" | "path">,
+  {parts, scope, path}: Pick<Column, "scope" | "parts" | "path">,
   value: unknown,
-): Member[] {
+): Column[] {
   const names = entriesOf(value).map(([name]) => name);
-  return [...new Set([...members.map(({name}) => name), ...names])]
+  return [...new Set([...parts.map(({name}) => name), ...names])]
     .filter((name) => names.includes(name))
-    .map((name) => findMember(members, scope, [...path, name]));
+    .map((name) => findOrMakeColumn(parts, scope, [...path, name]));
 }
 
-function SimpleValue({member, value, titles, isPlain}: ValueProps & {value: string}): VNode {
-  const {choices, target, isOwner, isPrivate} = member;
+function SimpleValue({column, value, titles, isPlain}: ValueProps & {value: string}): VNode {
+  const {choices, target, isOwner, isPrivate} = column;
   if (isOwner) return <Affiliation id={value} />;
-  if (!target && !member.type.show && !choices) return <Value value={showValue(member, value)} />;
-  const text = <bdi>{showDirections(showValue(member, value, titles))}</bdi>;
+  if (!target && !column.type.show && !choices) return <Value value={showValue(column, value)} />;
+  const text = <bdi>{showDirections(showValue(column, value, titles))}</bdi>;
   if (choices)
     return (
       <span
         class="choice"
         data-colour={
-          colourChoice(member.scope, member.path, value) ??
+          colourChoice(column.scope, column.path, value) ??
           NEUTRAL_COLOURS[choices.indexOf(value) % NEUTRAL_COLOURS.length]
         }
       >
@@ -64,35 +64,35 @@ function SimpleValue({member, value, titles, isPlain}: ValueProps & {value: stri
 }
 
 /** Shows any value in one line. */
-export function MemberValue(props: ValueProps): VNode {
-  const {member, value} = props;
-  const mark = member.isDerived && findMark(value);
+export function ColumnValue(props: ValueProps): VNode {
+  const {column, value} = props;
+  const mark = column.isDerived && findMark(value);
   const {marks} = t.formula;
   if (mark) return <span class="sealed">{textOf(memberOf(marks, mark)) || marks.invalid}</span>;
   if (typeof value === "string") return <SimpleValue {...props} value={value} />;
   if (isFile(value)) return props.isPlain ? <FileName file={value} /> : <FileLink file={value} />;
-  const inner = {...member, isList: false};
+  const inner = {...column, isList: false};
   if (Array.isArray(value) && value.length > 0 && !isSealed(value))
     return (
       <>
         {value.map((item, index) => (
           <>
             {index > 0 && (isObject(item) && !isFile(item) ? "; " : ", ")}
-            <MemberValue {...props} member={inner} value={item} />
+            <ColumnValue {...props} column={inner} value={item} />
           </>
         ))}
       </>
     );
-  if (!isObject(value)) return <Value value={value} isPrivate={member.isPrivate} />;
+  if (!isObject(value)) return <Value value={value} isPrivate={column.isPrivate} />;
   return (
     <>
-      {listParts(member, value).map((part, index) => (
+      {listParts(column, value).map((part, index) => (
         <>
           {index > 0 && ", "}
           {part.label}:{" "}
-          <MemberValue
+          <ColumnValue
             {...props}
-            member={{...part, isPrivate: part.isPrivate || member.isPrivate}}
+            column={{...part, isPrivate: part.isPrivate || column.isPrivate}}
             value={memberOf(value, part.name)}
           />
         </>
@@ -101,13 +101,13 @@ export function MemberValue(props: ValueProps): VNode {
   );
 }
 
-export const alignOf = (member: Member): string | undefined =>
-  member.type.cellClass === "number" && !member.isList ? "number" : undefined;
+export const alignOf = (column: Column): string | undefined =>
+  column.type.cellClass === "number" && !column.isList ? "number" : undefined;
 
-/** Like `MemberValue`, but with a table for objects, buttons for a file, and a link for an address. */
+/** Like `ColumnValue`, but with a table for objects, buttons for a file, and a link for an address. */
 export function FullValue(props: ValueProps): VNode {
   const {
-    member: {members, isPrivate, target, choices},
+    column: {parts, isPrivate, target, choices},
     value,
   } = props;
   if (typeof value === "string" && !target && !choices && isWebAddress(value))
@@ -125,14 +125,14 @@ export function FullValue(props: ValueProps): VNode {
         ))}
       </>
     );
-  if (!Array.isArray(value) || isSealed(value) || !value.some(isObject) || !members.length)
-    return <MemberValue {...props} />;
+  if (!Array.isArray(value) || isSealed(value) || !value.some(isObject) || !parts.length)
+    return <ColumnValue {...props} />;
   return (
     <div class="scroller" tabIndex={0}>
       <table class="items">
         <thead>
           <tr>
-            {members.map((one) => (
+            {parts.map((one) => (
               <th class={alignOf(one)}>{one.label}</th>
             ))}
           </tr>
@@ -140,11 +140,11 @@ export function FullValue(props: ValueProps): VNode {
         <tbody>
           {value.map((item) => (
             <tr>
-              {members.map((one) => (
+              {parts.map((one) => (
                 <td class={alignOf(one)}>
-                  <MemberValue
+                  <ColumnValue
                     {...props}
-                    member={{...one, isPrivate: isPrivate || one.isPrivate}}
+                    column={{...one, isPrivate: isPrivate || one.isPrivate}}
                     value={memberOf(item, one.name)}
                   />
                 </td>
