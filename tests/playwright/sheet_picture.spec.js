@@ -57,6 +57,17 @@ test("a picture shows the sheet, and takes her choices", async ({office, usualRe
     await click(main, "Back");
   });
 
+  await test.step("a choice that gives no table is refused, and can be taken back", async () => {
+    const buffer = Buffer.from("Card,Fee\nK-1,20\nK-2,35\n");
+    await main.locator("input[type=file]").setInputFiles({name: "Fees.csv", mimeType: "", buffer});
+    for (const row of [3, 2, 1]) await chooseRow(findPicture(office, "Fees"), row, "Leave out");
+    const refusal = main.getByText("That choice gives no table.");
+    await expect(refusal).toBeVisible();
+    await main.locator(".last-choice").getByRole("button").click();
+    await expect(refusal).toBeHidden();
+    await click(main, "Back");
+  });
+
   await chooseWorkbook(office, file, SHEETS);
   const [essays, choir, tools] = Object.keys(SHEETS).map((name) => findPicture(office, name));
 

@@ -279,6 +279,33 @@ TEST(OddRows, include_the_incomplete_rows_below_the_last_total) {
     EXPECT_THAT(describe_blocks(file), ElementsAre("A1:D9 2-7 odd 8 odd 9"));
 }
 
+TEST(OddRows, include_a_subtotal_beside_the_merged_name_of_its_group) {
+    const auto cells = write_kept_sheet({{"Group", "Item", "Unit", "Count", "Price", "Amount"},
+                                         {"Tools", "Saw", "piece", "=8", "=5", "D2*E2=>40"},
+                                         {"", "", "", "Cost of taxes", "", "F2*0.1=>4"},
+                                         {"Parts", "Pipe", "metre", "=2", "=7", "D4*E4=>14"},
+                                         {"Taps", "Valve", "piece", "=1", "=9", "D5*E5=>9"},
+                                         {"Rubber", "Seal", "piece", "=3", "=2", "D6*E6=>6"}});
+    EXPECT_THAT(describe_blocks(sheets::make_xlsx(
+                    {{cells + "<mergeCells><mergeCell ref='A2:A3'/></mergeCells>"}})),
+                ElementsAre("A1:F6 2,4-6 odd 3"));
+}
+
+TEST(OddRows, include_the_nameless_rows_between_the_last_totals) {
+    std::string file = "Name,Code,Role,Monday,Tuesday\n";
+    for (const char letter : std::string{"ABCDEFGHIJKLMNOP"})
+        file += fmt::format("Ann {0}ee,Q{0}1,Testing,8,7\n", letter);
+    EXPECT_THAT(describe_blocks(file + "Total,,,128,112\n,Backups,Testing,3,1\n,Total,,3,1\n"),
+                ElementsAre(testing::StartsWith("A1:E20 2-17 ")));
+}
+
+TEST(OddRows, include_no_short_last_group_that_repeats_the_header) {
+    std::string file = "Part,Name,Count\n";
+    for (int row = 1; row < 12; ++row) file += fmt::format("Resistor,\"R{0}, R1{0}\",2\n", row);
+    EXPECT_THAT(describe_blocks(file + "\nOthers\n\nPart,Name,Count\nLamp,LED,1\nQuartz,XTAL,1\n"),
+                ElementsAre(testing::StartsWith("A1:C18 2-12,17-18 ")));
+}
+
 TEST(OddRows, include_no_short_last_group) {
     EXPECT_THAT(describe_blocks("Item,Count\nHALL\nLamp,2\nChair,40\n\nSHED\nSaw,1\nAxe,3\n"),
                 ElementsAre("A1:B8 3-4,7-8 odd 2 odd 6"));

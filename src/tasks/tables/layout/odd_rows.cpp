@@ -89,6 +89,8 @@ class OddRowFinder {
             if (oddity == Oddity::heading && index < complete_end_ && headings++ > 0)
                 breaks_.clear();
             if (index + 1 >= complete_end_ || compared_[index].contradictions > 1) note_break();
+            if (oddity == Oddity::header && index + 1 < complete_end_)
+                above_header_ = sums_.records().size();
         }
         add_appendix(found);
         return found;
@@ -118,7 +120,7 @@ class OddRowFinder {
         const auto end = !breaks_.empty() && is_end(*breaks_.begin())
                              ? *breaks_.begin()
                              : sums_.count_before_section();
-        if (!is_end(end)) return;
+        if (!is_end(end) || end <= above_header_) return;
         std::map<int, OddRow> all;
         for (const auto& one : found) all.emplace(one.row.number(), one);
         for (const auto row : records.subspan(end)) {
@@ -152,15 +154,17 @@ class OddRowFinder {
         });
     }
 
-    /// Amounts that are merged over several lines of a text belong to one record.
+    /// Amounts that are merged over several lines of a text belong to one record.  The name of a
+    /// group can also be merged over its subtotal, which has only a label and a result.
     [[nodiscard]] bool continues_row_above(std::size_t index) const {
         const auto row = body_.rows[index];
         auto own = body_.list_filled(row);
         std::erase_if(own, [&](auto column) {
             return row[column].shown == body_.rows[index - 1][column].shown;
         });
-        return own.empty() || (own.size() == 1 && compared_[index].numbers > 0 &&
-                               own[0] == compared_[index].label);
+        const auto& cells = compared_[index];
+        if (own.size() == 2) return cells.gaps > 0 && cells.numbers == 1 && cells.results == 1;
+        return own.empty() || (own.size() == 1 && cells.numbers > 0 && own[0] == cells.label);
     }
 
     /// A code or a date tells what a row is about.  So does a number in the first column.
@@ -262,6 +266,9 @@ class OddRowFinder {
             return row.contradictions > 0 ? Oddity::numbering : Oddity::other;
         if (index == 0 && may_number_columns(body_.rows[0])) return Oddity::other;
         if (is_total(index)) return Oddity::total;
+        if (sums_.follows_total() && row.lacks_id && index >= complete_end_ &&
+            row.numbers + row.other_figures > 0)
+            return Oddity::other;
         // A code or a date says more than a running number, so the user decides.
         if (is_prepared(index))
             return row.inputs == 0 || usual_[lead_].look == CellLook::number ? Oddity::prepared
@@ -372,6 +379,7 @@ class OddRowFinder {
     bool has_headings_ = false;     // some are set off
     // Of the rows above the present one:
     std::set<std::size_t> breaks_;  // the number of records above each empty row, total or header
+    std::size_t above_header_ = 0;  // that above the last repeated header, which begins a group
     bool has_records_ = false;
     bool is_apart_ = false;  // an empty row, or the end of the table, has followed the last record
 };
