@@ -59,6 +59,19 @@ test("an admin changes columns in their headings", async ({office, usualRegister
     await keyboard.press("Escape");
   });
 
+  await test.step("an e-mail column gets only the changes that the node accepts", async () => {
+    await office.getByRole("button", {name: "Add a column"}).click();
+    await dialog.getByLabel("Name of the column").fill("Contact");
+    await dialog.getByLabel("Type").selectOption("E-mail address");
+    await applyChange(office, /^Contact in Members /, "Contact has the type “E-mail address”.");
+    await chooseInHeading(office, "Contact", "Change the type");
+    await expect(dialog.locator("option")).toHaveText([
+      "E-mail address (as now)",
+      /^E-mail address.* not private/,
+    ]);
+    await keyboard.press("Escape");
+  });
+
   await test.step("a formula follows the linked records", async () => {
     await office.getByRole("button", {name: "Add a column"}).click();
     await dialog.getByLabel("Name of the column").fill("Owed");
