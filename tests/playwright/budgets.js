@@ -120,7 +120,7 @@ export class Tour {
     await expect.poll(isSettled, {intervals: [100]}).toBe(true);
   }
 
-  async #check({name, address, open = [], warning}, language) {
+  async #check({name, address, open = [], warning, mayBeLong}, language) {
     const {page} = this;
     await page.setViewportSize(DESKTOP);
     await goTo(page, "settings");
@@ -137,7 +137,7 @@ export class Tour {
       const title = `${this.name}_${name}_${language}_${size.width}`;
       const faults = [
         found.words > WORDS_MAX[found.kind] * WORD_FACTORS[language] && `${found.words} words`,
-        size === DESKTOP && found.height > HEIGHT_MAX && `${found.height} px`,
+        size === DESKTOP && !mayBeLong && found.height > HEIGHT_MAX && `${found.height} px`,
         ...found.misfits.map((word) => `cut or broken: ${word}`),
         ...(found.text.match(/\p{L}+_\p{L}+/gu) ?? []).map((raw) => `raw name: ${raw}`),
         ...(found.text.match(NETWORK_WORDS[language]) ?? []).map((word) => `network: ${word}`),

@@ -73,6 +73,11 @@ test.describe(() => {
       {name: "invite", address: "members", open: [/^(Invite a colleague|.* einladen)$/]},
       {name: "new", address: "design"},
       {name: "settings", address: "settings"},
+      // These two list a whole page of rows, and are read from the top.
+      {name: "log", address: "change-log/holders", mayBeLong: true},
+      {name: "earlier", address: "as-of/2099-01-01/holders", mayBeLong: true},
+      {name: "reads", address: "reads"},
+      {name: "approvals", address: "approvals"},
     ]);
   });
 });

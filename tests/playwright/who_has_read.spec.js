@@ -7,7 +7,7 @@ import {follow, takePicture} from "./grid.js";
 
 test("the answer names each reader, and no other record", async ({office, usualRegister: node}) => {
   const rows = office.locator("table.log tbody tr");
-  const ofOperator = rows.filter({hasText: "The operator of the node"});
+  const ofOperator = rows.filter({hasText: "Someone who runs the server"});
   await node.get("/v1/private/members?limit=50");
   await node.get("/v1/private/members/M020");
 
@@ -28,7 +28,7 @@ test("the answer names each reader, and no other record", async ({office, usualR
     const paper = office.locator(".printout");
     await expect(paper).toBeVisible();
     await expect(paper).toContainText(
-      /no proof.*other nodes, copies in PostgreSQL and columns that are not private.*M010/,
+      /no proof.*other servers, copies in PostgreSQL and columns that are not private.*M010/,
     );
     await expect(paper).not.toContainText(/M0(?!10)|Århus/);
     await takePicture(office, "reads_on_paper");
@@ -54,7 +54,7 @@ test("the answer names each reader, and no other record", async ({office, usualR
     await office.getByRole("button", {name: "Export"}).click();
     const stored = await readFile(await (await download).path(), "utf8");
     expect(stored).toMatch(
-      /Who has read this data.*The operator of the node.*"wallet": "operator"/s,
+      /Who has read this data.*Someone who runs the server.*"wallet": "operator"/s,
     );
     expect(stored).not.toContain("M020");
   });

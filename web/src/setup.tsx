@@ -8,6 +8,7 @@ import {JoinNetwork} from "./setup/join";
 import {type Offer, callSetup, hasEnded, isInOffice, secret, step} from "./setup/steps";
 import {route} from "./state/router";
 import {chooseLanguage, t} from "./texts";
+import "./texts/en/setup";
 
 const NeedsLink = () => <Card title={t.account.create}>
   <p role="alert">{secret.value ? t.setup.oldLink : t.setup.needsLink}</p>

@@ -98,7 +98,7 @@ export function SignInPage() {
       <OwnComputerChoice isTicked={isOwn} onChange={setOwn}/>
       <PasskeyChoice/>
     </>}</CardForm>
-    <p class="under">{t.account.staysHere} <code>jotchain login --browser</code></p>
+    <p class="under">{t.account.staysHere}</p>
     <footer>
       {isOutside.value ? <a href={linkToJoin()}>{t.closed.askToJoin}</a>
         : <a href="#welcome">{t.account.haveNone}</a>}

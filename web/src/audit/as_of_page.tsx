@@ -15,6 +15,7 @@ import {type Column, listColumns} from "../registers/columns";
 import {withDerived} from "../registers/derived";
 import {makeTitle, showKey} from "../registers/titles";
 import {formatDate} from "../registers/types/date";
+import {isLoneOffice} from "../state/network";
 import {useQuery} from "../state/query";
 import {listRecords, readRecord} from "../state/records";
 import {type PageProps, linkToList, linkToRecord} from "../state/router";
@@ -47,7 +48,11 @@ function Head({found, title}: {found: Found; title: string}): VNode {
       </Heading>
       <Note
         kind="warn"
-        title={t.audit.endOfDay(formatDate(day), nameZone(offset), formatNumber(at))}
+        title={t.audit.endOfDay(
+          formatDate(day),
+          nameZone(offset),
+          isLoneOffice.value ? "" : formatNumber(at),
+        )}
       >
         {time >= Date.now() / 1000 && t.audit.notOver}
       </Note>

@@ -7,6 +7,7 @@ import type {Column} from "../registers/columns";
 import {listWithPaths} from "../registers/paths";
 import {isSimple} from "../registers/served_types";
 import {t} from "../texts";
+import "../texts/en/import";
 import {Button} from "../ui/basics";
 import {hasProtocol3, listDeclaredColumns} from "./columns";
 import {Conditions, isCompleteCondition} from "./conditions";

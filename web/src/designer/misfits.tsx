@@ -6,6 +6,7 @@ import {QuestionField} from "../import/questions";
 import {describeFailure, describeRemark} from "../import/remarks";
 import type {Asked} from "../import/source";
 import {t} from "../texts";
+import "../texts/en/import";
 import {formatNumber} from "../texts/format";
 import {compareTexts} from "../texts/unicode";
 import {Note} from "../ui/basics";

@@ -6,6 +6,7 @@ import {describePermanence} from "../registers/audience";
 import {nameType} from "../registers/type_names";
 import {isLoneOffice} from "../state/network";
 import {language, t} from "../texts";
+import "../texts/en/import";
 import {type ChangeBasis, ChangeSheet} from "./change_sheet";
 import {FORMULA, listNewKinds, listReferenceTypes} from "./columns";
 import {

@@ -8,6 +8,7 @@ import {Steps} from "../import/progress";
 import {listParts} from "../state/registers";
 import {type PageProps, linkTo} from "../state/router";
 import {t} from "../texts";
+import "../texts/en/import";
 import {Button, Heading, NotFound} from "../ui/basics";
 import {Approval, OwnGrants} from "./approval";
 import {DesignStep} from "./workbook/design_step";

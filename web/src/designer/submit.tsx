@@ -14,7 +14,6 @@ import {nameRegister} from "../state/registers";
 import {t} from "../texts";
 import {asEnglish, asTranslated, joinTexts} from "../texts/coded_text";
 import "../texts/en/designer";
-import "../texts/en/pages";
 import "../texts/en/retiring";
 import {asSentence, labelOf} from "../texts/format";
 import {NodeText} from "../texts/node_text";

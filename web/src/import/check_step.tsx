@@ -4,6 +4,7 @@ import {ReasonField} from "../forms/reason";
 import {describePermanence} from "../registers/audience";
 import {useLeaveWarning} from "../state/router";
 import {t} from "../texts";
+import "../texts/en/import";
 import {formatNumber} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {DOUBTS, type Doubt} from "./doubts";

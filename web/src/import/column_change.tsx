@@ -8,6 +8,7 @@ import {labelIn, scopeOf} from "../registers/scope";
 import {readTitles} from "../registers/titles";
 import {useQuery} from "../state/query";
 import {t} from "../texts";
+import "../texts/en/import";
 import type {Difference} from "./preview";
 import type {Source} from "./source";
 

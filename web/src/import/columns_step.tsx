@@ -2,6 +2,7 @@
 import type {ComponentChildren as Children} from "preact";
 import {describePermanence} from "../registers/audience";
 import {t} from "../texts";
+import "../texts/en/import";
 import {Button, Note} from "../ui/basics";
 import {SourcePicture} from "./picture/source_picture";
 import {isOpen} from "./preview";

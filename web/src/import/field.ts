@@ -8,6 +8,7 @@ import {type Scope, labelChoice, labelIn, scopeOf} from "../registers/scope";
 import {takesFiles} from "../registers/served_types";
 import {memberOf} from "../state/descriptions";
 import {t} from "../texts";
+import "../texts/en/import";
 import {formatList} from "../texts/format";
 import {asText} from "./row";
 

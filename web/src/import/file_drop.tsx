@@ -2,6 +2,7 @@
 import type {ComponentChildren as Children, JSX} from "preact";
 import {useRef, useState} from "preact/hooks";
 import {t} from "../texts";
+import "../texts/en/import";
 import {Button, Icon, Note} from "../ui/basics";
 import {FILE_MIB_MAX} from "./preview";
 import {describeFailure} from "./remarks";

@@ -4,6 +4,7 @@ import type {VNode} from "preact";
 import {useLayoutEffect, useRef, useState} from "preact/hooks";
 import {ReaderFields, findObstacle} from "../forms/readers";
 import {t} from "../texts";
+import "../texts/en/import";
 import {Button, Note} from "../ui/basics";
 import {downloadExample} from "./downloads";
 import {type ChosenFile, FileDrop} from "./file_drop";

@@ -11,6 +11,7 @@ import {sendInTurn, track} from "../state/changes";
 import {describeMessage} from "../state/errors";
 import {functions} from "../state/network";
 import {t} from "../texts";
+import "../texts/en/import";
 import {labelOf} from "../texts/format";
 import {type Doubt, doubtOf, findDoubt} from "./doubts";
 import {Journal} from "./journal";

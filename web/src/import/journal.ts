@@ -14,6 +14,7 @@ import type {Receipt} from "../bulk/sender";
 import {findApplied, findTransaction} from "../bulk/transactions";
 import {client} from "../state/session";
 import {t} from "../texts";
+import "../texts/en/import";
 import {type Finding, type Row, isUnsaved} from "./row";
 
 const STORE = "transactions";

@@ -9,7 +9,7 @@ import {findFunction, functions, mayCall, me} from "../state/network";
 import type {PageProps} from "../state/router";
 import {isInTerminal} from "../state/session";
 import {t} from "../texts";
-import "../texts/en/pages";
+import "../texts/en/import";
 import {formatNumber, labelOf} from "../texts/format";
 import {Button, Copyable, Empty, Heading, Note, NotFound} from "../ui/basics";
 import {OwnKeyNote, lacksOwnKey} from "../widgets/held_keys";

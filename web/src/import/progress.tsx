@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import {useLayoutEffect, useRef} from "preact/hooks";
 import {t} from "../texts";
+import "../texts/en/import";
 import {Button, Note} from "../ui/basics";
 import type {Job} from "./job";
 import {describeFailure} from "./remarks";

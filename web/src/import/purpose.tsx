@@ -10,6 +10,7 @@ import {scopeOf} from "../registers/scope";
 import {describeCollection} from "../state/descriptions";
 import {listRecords} from "../state/records";
 import {t} from "../texts";
+import "../texts/en/import";
 import {formatList} from "../texts/format";
 import {Note} from "../ui/basics";
 import {checkChanges, isOwnExport, leaveOutOverwriting} from "./overwriting";

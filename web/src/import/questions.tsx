@@ -4,6 +4,7 @@ import type {JSX} from "preact";
 import {labelIn, scopeOfCollection} from "../registers/scope";
 import {describeCollection} from "../state/descriptions";
 import {t} from "../texts";
+import "../texts/en/import";
 import {formatNumber, labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
 import {isOpen} from "./preview";

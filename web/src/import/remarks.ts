@@ -6,6 +6,7 @@ import {type Refusal, describeRefusal, findRefusedColumn} from "../forms/refusal
 import {labelIn, scopeOf} from "../registers/scope";
 import {describeError, describeMessage} from "../state/errors";
 import {t} from "../texts";
+import "../texts/en/import";
 import {FileError, type NodeRemark} from "./preview";
 import type {Finding, Remark} from "./row";
 import type {Source} from "./source";

@@ -2,6 +2,7 @@
 import {useState} from "preact/hooks";
 import {t} from "../texts";
 import "../texts/en/forms";
+import "../texts/en/import";
 import {formatNumber} from "../texts/format";
 import {Button} from "../ui/basics";
 import {ColumnChange} from "./column_change";

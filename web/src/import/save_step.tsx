@@ -2,6 +2,7 @@
 import {WaitNote} from "../bulk/progress";
 import {linkToList, useLeaveWarning} from "../state/router";
 import {t} from "../texts";
+import "../texts/en/import";
 import {formatNumber} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {Badge} from "../widgets/values";

@@ -6,6 +6,7 @@ import {useState} from "preact/hooks";
 import {listCollections} from "../state/collections";
 import {findFunction} from "../state/network";
 import {t} from "../texts";
+import "../texts/en/import";
 import {labelOf} from "../texts/format";
 import type {Source} from "./source";
 import {countFitting, findTableOf, listActions} from "./targets";

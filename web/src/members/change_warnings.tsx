@@ -9,7 +9,7 @@ import {describeError} from "../state/errors";
 import {linkTo} from "../state/router";
 import {walletId} from "../state/session";
 import {t} from "../texts";
-import "../texts/en/pages";
+import "../texts/en/change_warnings";
 import {formatDay, formatList} from "../texts/format";
 import {NodeText} from "../texts/node_text";
 import {Button, Note} from "../ui/basics";

@@ -9,6 +9,7 @@ import {useQuery} from "../state/query";
 import {linkTo} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
+import "../texts/en/network";
 import {formatNumber} from "../texts/format";
 import {Button, Facts, Heading, Note} from "../ui/basics";
 import {SignedByNode} from "../widgets/held_keys";

@@ -6,6 +6,7 @@ import {useQuery} from "../state/query";
 import {linkTo} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
+import "../texts/en/network";
 import {formatNumber, formatTime} from "../texts/format";
 import {Button} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";

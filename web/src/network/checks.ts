@@ -8,6 +8,7 @@ import {apiPath} from "jotchain/transport";
 import type {PublicKey} from "jotchain/types";
 import {client} from "../state/session";
 import {t} from "../texts";
+import "../texts/en/network";
 import {formatNumber} from "../texts/format";
 
 /** `isValid` is missing if the check was not possible.  `subject` is a hash or the id of a key. */

@@ -9,7 +9,7 @@ import {useQuery} from "../state/query";
 import type {PageProps} from "../state/router";
 import {client, walletId} from "../state/session";
 import {t} from "../texts";
-import "../texts/en/pages";
+import "../texts/en/network";
 import {Button, Copyable, Heading, NotFound, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {Sheet, showDialog} from "../widgets/sheet";

@@ -3,6 +3,7 @@ import type {Site, SiteList} from "jotchain/api";
 import type {JSX} from "preact";
 import {nameOrganisation} from "../state/network";
 import {t} from "../texts";
+import "../texts/en/network";
 import {formatTime} from "../texts/format";
 import {TableSection} from "./table";
 

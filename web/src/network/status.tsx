@@ -6,6 +6,7 @@ import {offlineSince} from "../state/events";
 import {type Status, network} from "../state/network";
 import {t} from "../texts";
 import "../texts/en/mail";
+import "../texts/en/network";
 import "../texts/en/organisations";
 import {formatNumber, formatTime} from "../texts/format";
 import {Facts, Note} from "../ui/basics";

@@ -4,6 +4,7 @@ import type {ComponentChildren as Children} from "preact";
 import {describeError} from "../state/errors";
 import {useQuery} from "../state/query";
 import {t} from "../texts";
+import "../texts/en/network";
 import {CopyButton, Note} from "../ui/basics";
 import {type Check, type Result, checkSignature, decode} from "./checks";
 

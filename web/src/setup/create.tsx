@@ -4,6 +4,7 @@ import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {Card, CardForm, Input} from "../account/card";
 import {language, t} from "../texts";
+import "../texts/en/setup";
 import {
   type ConfirmProps,
   FormOrConfirm,

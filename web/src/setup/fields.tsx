@@ -15,6 +15,7 @@ import {
 import {OwnComputerChoice} from "../account/own_files";
 import {isOrganisationId} from "../members/common";
 import {t} from "../texts";
+import "../texts/en/setup";
 import {isValidName} from "../texts/names";
 import {Button, Facts, Note} from "../ui/basics";
 

@@ -11,6 +11,7 @@ import {waitUntil} from "../state/wait_until";
 import {isLoaded} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
+import "../texts/en/setup";
 import {NodeText} from "../texts/node_text";
 import {Loading, Note} from "../ui/basics";
 import {

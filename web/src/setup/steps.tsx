@@ -7,12 +7,12 @@ import type {ComponentChildren as Children, JSX} from "preact";
 import {Card} from "../account/card";
 import {Invitation} from "../members/common";
 import {signInForAllTabs} from "../account/own_session";
+import "../texts/en/setup";
 import type {Person} from "./fields";
 import {client} from "../state/session";
 import {t} from "../texts";
 import "../texts/en/account";
 import "../texts/en/invitation";
-import "../texts/en/pages";
 import {Button, Note} from "../ui/basics";
 
 export type ByLanguage = Record<string, string | undefined>;

@@ -11,7 +11,7 @@ import {linkTo, linkToRecord} from "../state/router";
 import {client, walletId} from "../state/session";
 import {t} from "../texts";
 import "../texts/en/forms";
-import "../texts/en/pages";
+import "../texts/en/lost";
 import {formatTime, labelOf} from "../texts/format";
 import {Empty, Heading} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";

@@ -5,7 +5,10 @@ import allowedTexts from "./de/allowed";
 import attentionTexts from "./de/attention";
 import auditTexts from "./de/audit";
 import backupTexts from "./de/backups";
+import changeWarningTexts from "./de/change_warnings";
 import columnTexts from "./de/columns";
+import guideTexts from "./de/guide";
+import importTexts from "./de/import";
 import inboxTexts from "./de/inbox";
 import incidentTexts from "./de/incidents";
 import designerTexts from "./de/designer";
@@ -13,15 +16,17 @@ import fileTexts from "./de/files";
 import formTexts from "./de/forms";
 import gridTexts from "./de/grid";
 import invitationTexts from "./de/invitation";
+import lostTexts from "./de/lost";
 import mailTexts from "./de/mail";
 import memberTexts from "./de/members";
+import networkTexts from "./de/network";
 import organisationTexts from "./de/organisations";
 import ownRecordTexts from "./de/own_record";
-import pageTexts from "./de/pages";
 import registerTexts from "./de/register";
 import retiringTexts from "./de/retiring";
 import nodeSentences from "./de/sentences";
 import rightTexts from "./de/rights";
+import setupTexts from "./de/setup";
 import sharingTexts from "./de/sharing";
 import signOnTexts from "./de/sign_on";
 import statementTexts from "./de/statement";
@@ -46,7 +51,12 @@ const texts: Texts = {
   ...mailTexts,
   ...memberTexts,
   ...organisationTexts,
-  ...pageTexts,
+  ...importTexts,
+  ...setupTexts,
+  ...changeWarningTexts,
+  ...guideTexts,
+  ...lostTexts,
+  ...networkTexts,
   ...registerTexts,
   ...rightTexts,
   ...sharingTexts,

@@ -8,22 +8,27 @@ import type {AllowedTexts} from "./en/allowed";
 import type {AttentionTexts} from "./en/attention";
 import type {AuditTexts} from "./en/audit";
 import type {BackupTexts} from "./en/backups";
+import type {ChangeWarningTexts} from "./en/change_warnings";
 import type {ColumnTexts} from "./en/columns";
 import type {DesignerTexts} from "./en/designer";
 import type {FileTexts} from "./en/files";
 import type {FormTexts} from "./en/forms";
 import type {GridTexts} from "./en/grid";
+import type {GuideTexts} from "./en/guide";
+import type {ImportTexts} from "./en/import";
 import type {InboxTexts} from "./en/inbox";
 import type {IncidentTexts} from "./en/incidents";
 import type {InvitationTexts} from "./en/invitation";
+import type {LostTexts} from "./en/lost";
 import type {MailTexts} from "./en/mail";
 import type {MemberTexts} from "./en/members";
+import type {NetworkTexts} from "./en/network";
 import type {OrganisationTexts} from "./en/organisations";
 import type {OwnRecordTexts} from "./en/own_record";
-import type {PageTexts} from "./en/pages";
 import type {RegisterTexts} from "./en/register";
 import type {RetiringTexts} from "./en/retiring";
 import type {RightTexts} from "./en/rights";
+import type {SetupTexts} from "./en/setup";
 import type {SharingTexts} from "./en/sharing";
 import type {SignOnTexts} from "./en/sign_on";
 import type {StatementTexts} from "./en/statement";
@@ -34,7 +39,8 @@ type CommonTexts = typeof english & AccountTexts & FileTexts & FormTexts & Invit
   RegisterTexts & SignOnTexts & TransferTexts & AllowedTexts & OwnRecordTexts;
 export type Texts = BackupTexts & ColumnTexts & IncidentTexts & RetiringTexts & SharingTexts &
   InboxTexts & AttentionTexts &
-  CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts & RightTexts &
+  CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & RightTexts &
+  ImportTexts & SetupTexts & ChangeWarningTexts & GuideTexts & LostTexts & NetworkTexts &
   AuditTexts & GridTexts & MailTexts & StatementTexts & {nodeSentences?: NodeSentences};
 /** A template declares its own texts as members of this. */
 export interface TemplateTexts {}

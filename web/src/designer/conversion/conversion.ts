@@ -17,6 +17,7 @@ import {partsOf, typeOfRecord} from "../../registers/served_types";
 import {describeCollection, memberOf} from "../../state/descriptions";
 import {waitUntil} from "../../state/wait_until";
 import {t} from "../../texts";
+import "../../texts/en/import";
 import {writeCell} from "../../ui/download";
 import {type Findings, findMisfits} from "../cell_findings";
 import {isNumeric} from "../columns";

@@ -20,6 +20,7 @@ import {describeCollection, findContract} from "../../state/descriptions";
 import {useQuery} from "../../state/query";
 import {useLeaveWarning} from "../../state/router";
 import {t} from "../../texts";
+import "../../texts/en/import";
 import {formatList, formatNumber} from "../../texts/format";
 import {Loading, Note} from "../../ui/basics";
 import {Progress} from "../../ui/progress";

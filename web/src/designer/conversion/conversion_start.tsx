@@ -11,6 +11,7 @@ import {type Description, describeCollection, findTable} from "../../state/descr
 import {useQuery} from "../../state/query";
 import {useLeaveWarning} from "../../state/router";
 import {t} from "../../texts";
+import "../../texts/en/import";
 import {formatNumber} from "../../texts/format";
 import {cleanText, compareTexts} from "../../texts/unicode";
 import {Note} from "../../ui/basics";

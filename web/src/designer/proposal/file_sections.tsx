@@ -5,6 +5,7 @@ import {Fragment, type JSX} from "preact";
 import {useState} from "preact/hooks";
 import {Picture} from "../../import/picture/picture";
 import {t} from "../../texts";
+import "../../texts/en/import";
 import {Button, Note} from "../../ui/basics";
 import type {Choices, Sheet, SheetChoices} from "../requests";
 import {findSheetChoices, replaceSheetChoices} from "./choices";

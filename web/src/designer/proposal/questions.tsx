@@ -6,6 +6,7 @@ import {QuestionField} from "../../import/questions";
 import {describeRemark} from "../../import/remarks";
 import type {Asked} from "../../import/source";
 import {t} from "../../texts";
+import "../../texts/en/import";
 import type {SheetChoices} from "../requests";
 import {type SheetProps, changeColumn, chooseHeader} from "./choices";
 

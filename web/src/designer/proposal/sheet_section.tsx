@@ -3,6 +3,7 @@
 import type {JSX} from "preact";
 import {useRef, useState} from "preact/hooks";
 import {t} from "../../texts";
+import "../../texts/en/import";
 import {formatNumber} from "../../texts/format";
 import {Button} from "../../ui/basics";
 import {SheetForm} from "../workbook/sheet_form";

@@ -2,6 +2,7 @@
 // The columns of a table as they will be.  One that no picture shows also has its first rows.
 import type {JSX} from "preact";
 import {t} from "../../texts";
+import "../../texts/en/import";
 import type {Sheet} from "../requests";
 import {type TakenColumn, isReference, listTakenColumns, nameProposedType} from "./wording";
 

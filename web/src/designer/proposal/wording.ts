@@ -4,6 +4,7 @@ import {FileError, type NodeRemark, valuesOf} from "../../import/preview";
 import {describeFailure, describeRemark} from "../../import/remarks";
 import {nameType} from "../../registers/type_names";
 import {t} from "../../texts";
+import "../../texts/en/import";
 import {formatNumber, labelOf} from "../../texts/format";
 import type {ProposedColumn, RowNote, Sheet} from "../requests";
 

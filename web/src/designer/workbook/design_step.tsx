@@ -12,6 +12,7 @@ import {attention} from "../../state/network";
 import {listParts} from "../../state/registers";
 import {linkTo, useLeaveWarning} from "../../state/router";
 import {t} from "../../texts";
+import "../../texts/en/import";
 import {asSentence} from "../../texts/format";
 import {NodeText} from "../../texts/node_text";
 import {Button, Loading, Note} from "../../ui/basics";

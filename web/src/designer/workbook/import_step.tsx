@@ -14,6 +14,7 @@ import {Source} from "../../import/source";
 import {findFunction, mayCall} from "../../state/network";
 import {linkTo} from "../../state/router";
 import {t} from "../../texts";
+import "../../texts/en/import";
 import {formatNumber} from "../../texts/format";
 import {Button, Loading, Note} from "../../ui/basics";
 import {askManager} from "../../widgets/hidden_note";

@@ -4,6 +4,7 @@ import type {JSX} from "preact";
 import type {NodeRemark} from "../../import/preview";
 import {Examples} from "../../import/questions";
 import {t} from "../../texts";
+import "../../texts/en/import";
 import {hasProtocol3} from "../columns";
 import {TextField, Tick, listDecimals} from "../controls";
 import {type SheetProps, changeColumn} from "../proposal/choices";

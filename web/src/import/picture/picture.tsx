@@ -10,6 +10,7 @@ import type {
 } from "jotchain/api";
 import {Fragment, type JSX, type TargetedKeyboardEvent} from "preact";
 import {t} from "../../texts";
+import "../../texts/en/import";
 import {formatNumber} from "../../texts/format";
 import {describeRemark} from "../remarks";
 import {

@@ -3,6 +3,7 @@
 import type {SheetPicture} from "jotchain/api";
 import type {JSX} from "preact";
 import {t} from "../../texts";
+import "../../texts/en/import";
 import type {Source} from "../source";
 import {type RowChoice, type Spot, listHeadings, mayBeHeading} from "./model";
 import {Picture} from "./picture";

@@ -4,7 +4,7 @@
 import {findFormatMismatch} from "jotchain/formats";
 import type {VNode} from "preact";
 import {t} from "../../texts";
-import "../../texts/en/pages";
+import "../../texts/en/import";
 import "../../texts/en/register";
 import {formatInstantIn, keepByKey} from "../../texts/locale_spelling";
 import {findInstant, findOffset} from "../time_zone";

@@ -20,7 +20,7 @@ import {useLeaveWarning} from "../../state/router";
 import {isInTerminal, walletId} from "../../state/session";
 import {waitUntil} from "../../state/wait_until";
 import {t} from "../../texts";
-import "../../texts/en/pages";
+import "../../texts/en/import";
 import "../../texts/en/transfer";
 import {findSign} from "../../texts/locale_spelling";
 import {Progress} from "../../ui/progress";

@@ -11,6 +11,7 @@ import {FileNotes, OpenQuestions, Questions} from "../../import/questions";
 import {isChange, isUnsaved} from "../../import/row";
 import {RowTable} from "../../import/row_table";
 import {t} from "../../texts";
+import "../../texts/en/import";
 import "../../texts/en/transfer";
 import {formatNumber} from "../../texts/format";
 import {Note} from "../../ui/basics";

@@ -17,7 +17,7 @@ const texts: AccountTexts = {
       "Drücken Sie eine Taste, um zu bleiben.",
     remembered: "Auf diesem Computer gemerkt",
     otherFile: "Andere Datei",
-    staysHere: "Ihr Wallet verlässt diesen Computer nie. Liegt es in einem HSM, starten Sie",
+    staysHere: "Ihr Wallet verlässt diesen Computer nie.",
     haveNone: "Ich habe kein Wallet",
     lost: "Wallet verloren",
     signedInAs: (name) => `Angemeldet als ${name}`,
@@ -30,7 +30,8 @@ const texts: AccountTexts = {
       "einen Admin um einen neuen Schlüssel.",
     noWallet: "Diese Datei ist kein Wallet.",
     tooLarge: "Diese Datei ist kein Wallet. Ein Wallet hat höchstens 64 KiB.",
-    inHsm: "Diese Datei enthält keinen Schlüssel. Nutzen Sie für ein HSM den Befehl unten.",
+    inHsm:
+      "Diese Datei enthält keinen Schlüssel. Starten Sie für ein HSM „jotchain login --browser“.",
     replaced: "Dieser Schlüssel wurde ersetzt. Öffnen Sie Ihre neuere Wallet-Datei.",
     revoked: (day, admins) => `Ihr Wallet wurde am ${day} gesperrt. Fragen Sie ${admins}.`,
     wrongClock: (minutes, isFast) =>
@@ -86,7 +87,7 @@ const texts: AccountTexts = {
     create: "Ein Netzwerk anlegen",
     usedLink: "Dieser Link wurde benutzt, und das Netzwerk besteht",
     createHint: "Sie beginnen und laden die anderen ein.",
-    createIntro: "Ein neues Netzwerk braucht einen eigenen Knoten. Starten Sie dort diesen Befehl:",
+    createIntro: "Ein neues Netzwerk braucht einen eigenen Server. Starten Sie dort diesen Befehl:",
     createNext: "Er öffnet eine Seite, auf der Sie das Netzwerk benennen und Ihr Wallet erstellen.",
     make: "Erstellen Sie Ihr Wallet",
     makeIntro: "Es signiert, was Sie tun. Es ist eine Datei, die eine Passphrase schützt.",

@@ -6,13 +6,13 @@ const texts: AuditTexts = {
     link: "Wer hat das gelesen?",
     ofRecord: (record) => `Wer ${record} gelesen hat`,
     ofData: "Wer diese Daten gelesen hat",
-    purpose: (name) => `Die Personen, denen dieser Knoten von ${name} private Werte gegeben hat.`,
+    purpose: (name) => `Die Personen, denen dieser Server von ${name} private Werte gegeben hat.`,
     notForYou:
-      "Das Leseprotokoll sieht nur die Leitung der Organisation dieses Knotens. Gehört er zu " +
-      "keiner, sehen es die Administratoren.",
+      "Das Leseprotokoll sieht nur die Leitung, zu der dieser Server gehört. Gibt es keine, " +
+      "sehen es die Admins.",
     notice:
-      "Dieses Protokoll ist eine Auskunft des Betreibers dieses Knotens und kein Beweis. Andere " +
-      "Knoten, Kopien in PostgreSQL und nicht private Spalten erfasst es nicht.",
+      "Dieses Protokoll ist kein Beweis, denn wer diesen Server betreibt, kann es ändern. Andere " +
+      "Server, Kopien in PostgreSQL und nicht private Spalten erfasst es nicht.",
     rules: (days, zone) =>
       `Es fasst Wiederholungen binnen zehn Minuten zusammen und bewahrt Zugriffe ${days} Tage ` +
       `auf. Uhrzeiten gelten in ${zone}.`,
@@ -22,8 +22,8 @@ const texts: AuditTexts = {
       `Zugriffe vom ${from} bis zum ${until} können fehlen, weil ${cause}.`,
     gapUntil: (until, cause) => `Zugriffe bis zum ${until} können fehlen, weil ${cause}.`,
     gapCauses: {
-      restore: "ein früherer Stand des Knotens wiederhergestellt wurde",
-      write_failed: "der Knoten sein Protokoll nicht schreiben konnte",
+      restore: "ein früherer Stand des Servers wiederhergestellt wurde",
+      write_failed: "der Server sein Protokoll nicht schreiben konnte",
     },
     lacking: (count) => `Nicht erfasste oder beschädigte Zugriffe: mindestens ${count}.`,
     none: "Das Protokoll enthält keinen solchen Zugriff.",
@@ -37,7 +37,7 @@ const texts: AuditTexts = {
     anyRecord: "kann jeden Eintrag umfasst haben",
     andMore: (count) => `und ${count} weitere`,
     callers: {
-      operator: "Der Betreiber des Knotens",
+      operator: "Jemand, der den Server betreibt",
       visitor: "Ein Gast mit dem Schlüssel der Datei",
     },
     parts: {"@reason": "Gründe", "@earlier": "frühere Werte oder Gründe"},
@@ -67,7 +67,8 @@ const texts: AuditTexts = {
     present: "Heutigen Stand zeigen",
     zone: "Zeitzone",
     zones: {contract: "Die des Registers", local: "Die dieses Computers", utc: "UTC"},
-    endOfDay: (day, zone, block) => `Stand am Ende des ${day}, ${zone} (Block ${block}).`,
+    endOfDay: (day, zone, block) =>
+      `Stand am Ende des ${day}, ${zone}${block ? ` (Block ${block})` : ""}.`,
     notOver: "Dieser Tag ist noch nicht vorbei. Es können weitere Änderungen folgen.",
     noRecords: "Damals gab es keine Einträge",
     noRecord: "Diesen Eintrag gab es damals nicht",

@@ -16,8 +16,7 @@ const texts = {
       "You will be signed out in a minute, and lose what is not saved. Press a key to stay.",
     remembered: "Remembered on this computer",
     otherFile: "Another file",
-    staysHere:
-      "Your wallet is opened on this computer and never leaves it. If it is in an HSM, run",
+    staysHere: "Your wallet is opened on this computer and never leaves it.",
     haveNone: "I have no wallet",
     lost: "I lost my wallet",
     signedInAs: (name: string) => `Signed in as ${name}`,
@@ -29,7 +28,7 @@ const texts = {
       "recovery sheet with “jotchain wallet recover”, or ask an admin for a new key.",
     noWallet: "This file is not a wallet.",
     tooLarge: "This file is not a wallet. A wallet has at most 64 KiB.",
-    inHsm: "This file contains no key. For a wallet in an HSM, use the command below.",
+    inHsm: "This file contains no key. For a wallet in an HSM, run “jotchain login --browser”.",
     replaced: "This key was replaced. Open your newer wallet file.",
     revoked: (day: string, admins: string) =>
       `Your wallet was revoked on ${day}. Ask an admin: ${admins}.`,
@@ -78,7 +77,7 @@ const texts = {
     create: "Create a network",
     usedLink: "This link was used, and the network exists",
     createHint: "You are the first and invite the others.",
-    createIntro: "A new network needs its own node. Run this command on its computer:",
+    createIntro: "A new network needs its own server. Run this command there:",
     createNext: "It opens a page on which you name the network and make your wallet.",
     make: "Make your wallet",
     makeIntro: "It signs what you do. It is a file, locked with a passphrase.",

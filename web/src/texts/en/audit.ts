@@ -9,13 +9,12 @@ const texts = {
     ofRecord: (record: string): string => `Who has read ${record}`,
     ofData: "Who has read this data",
     purpose: (name: string): string =>
-      `The people to whom this node of ${name} has given private values.`,
+      `The people to whom this server of ${name} has given private values.`,
     notForYou:
-      "The log of reads is only for the managers of this node's organisation, or for the " +
-      "administrators if it has none.",
+      "The log of reads is only for the managers of this server, or for the admins if it has none.",
     notice:
-      "This log is the word of the operator of this node, and no proof. It leaves out other " +
-      "nodes, copies in PostgreSQL and columns that are not private.",
+      "This log is no proof, because those who run this server can change it. It leaves out other " +
+      "servers, copies in PostgreSQL and columns that are not private.",
     rules: (days: string, zone: string): string =>
       `It joins repeats within ten minutes, and keeps a read for ${days} days. Times are in ${zone}.`,
     begins: (day: string): string => `It begins on ${day}.`,
@@ -25,8 +24,8 @@ const texts = {
     gapUntil: (until: string, cause: string): string =>
       `Reads until ${until} may be missing, because ${cause}.`,
     gapCauses: {
-      restore: "the node was restored to an earlier state",
-      write_failed: "the node could not write its log",
+      restore: "the server was restored to an earlier state",
+      write_failed: "the server could not write its log",
     },
     lacking: (count: string): string => `Unrecorded or damaged reads: at least ${count}.`,
     none: "The log has no such read.",
@@ -40,7 +39,7 @@ const texts = {
     anyRecord: "may have included any record",
     andMore: (count: string): string => `and ${count} more`,
     callers: {
-      operator: "The operator of the node",
+      operator: "Someone who runs the server",
       visitor: "A visitor with the key of the file",
     } as Record<string, string>,
     parts: {"@reason": "reasons", "@earlier": "earlier values or reasons"} as Record<
@@ -73,8 +72,8 @@ const texts = {
     present: "Show the present",
     zone: "Time zone",
     zones: {contract: "That of the register", local: "That of this computer", utc: "UTC"},
-    endOfDay: (day: string, zone: string, block: string): string =>
-      `As of the end of ${day}, ${zone} (block ${block}).`,
+    endOfDay: (day: string, zone: string, block?: string): string =>
+      `As of the end of ${day}, ${zone}${block ? ` (block ${block})` : ""}.`,
     notOver: "This day is not over, so further changes can follow.",
     noRecords: "There were no records then",
     noRecord: "This record did not exist then",
