@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // An admin changes the columns of the usual register in their headings, and stays on the table.
+import {writeFileSync} from "node:fs";
 import {expect} from "@playwright/test";
-import {applyChange, chooseInHeading} from "./columns.js";
+import {applyChange, chooseInHeading, chooseType} from "./columns.js";
 import {test} from "./fixtures.js";
 import {findCell} from "./grid.js";
 
@@ -155,5 +156,46 @@ test("an admin changes columns in their headings", async ({office, usualRegister
     await shareLimit("Fee");
     await expect(dialog.getByRole("alert")).toContainText("cannot name a private value");
     await expect(dialog.getByLabel("Everyone")).toBeVisible();
+  });
+});
+
+test.describe(() => {
+  test.use({nodeScript: "licensing_office.py"});
+
+  test("filters and changes of type follow what a column holds", async ({
+    office,
+    usualRegister: node,
+  }) => {
+    const dialog = office.getByRole("dialog");
+    writeFileSync(
+      `${node.folder}/store.jot`,
+      `contract store version 1;
+    collection rooms title "{name}" { key id: string(1..9); name: string(1..60); create by admin; }
+    collection items keep history {
+        key id: string(1..9); room: ref rooms; notes?: private text(1..200); price?: private int;
+        create, update, erase by admin;
+    }`,
+    );
+    await node.cli("contract", "register", "store.jot");
+    await node.cli("roles", "Anna Lindqvist", "--give", "reads_items");
+    await node.cli("submit", "create_room", "id=R1", "name=Workshop");
+    await node.cli("submit", "create_item", "id=I1", "room=R1", "notes=Oil it\nweekly", "price=5");
+    await office.goto(`${node.url}/#records/items`);
+
+    await test.step("a filter takes a typed name, and does not mislabel a private column", async () => {
+      await chooseInHeading(office, "Price", "Filter by this column");
+      await expect(dialog.getByLabel("From")).toBeVisible();
+      await expect(dialog).not.toContainText("not private");
+      await dialog.getByLabel("Column").selectOption("Room");
+      await dialog.getByRole("combobox", {name: "Record"}).fill("Workshop");
+      await office.keyboard.press("Tab");
+      await dialog.getByRole("button", {name: "Apply"}).click();
+      await expect(office).toHaveURL(/refers\.room=R1/);
+    });
+
+    await test.step("a line break does not fit a type with one line", async () => {
+      await chooseType(office, "Notes", "Number of the office");
+      await expect(dialog.getByLabel(/^New value: Oil it/)).toHaveAttribute("aria-invalid", "true");
+    });
   });
 });

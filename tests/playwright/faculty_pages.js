@@ -24,6 +24,14 @@ export async function openTab({openPage, node}, name, time) {
 }
 
 /** Fills in the open form by its labels, and sends it.  A refused form is closed. */
+/** The page can propose a person's own record between selecting the old text and typing. */
+const fillText = (field, text) =>
+  expect(async () => {
+    await field.fill(text);
+    const found = await field.inputValue();
+    expect(found === text || !found.endsWith(text)).toBe(true);
+  }).toPass();
+
 export async function submit(page, values = {}, refusal = "") {
   const dialog = dialogOf(page);
   for (const [label, value] of Object.entries(values)) {
@@ -33,7 +41,7 @@ export async function submit(page, values = {}, refusal = "") {
     const type = await field.evaluate((element) => element.type);
     if (type === "select-one") await field.selectOption({label: value});
     else if (type === "file") await field.setInputFiles(value);
-    else await field.fill(value);
+    else await fillText(field, value);
   }
   await dialog.locator("footer button:not([type=button])").click();
   if (refusal) {

@@ -65,7 +65,7 @@ test("the answer names each reader, and no other record", async ({office, usualR
     await node.get("/v1/private/members/M010");
     await node.restore("before_the_read");
     await signIn(office, node, "reads/members/M010");
-    const gap = /Reads from .*2025.* to .*2025.* may be missing, because the node was restored/;
+    const gap = /Reads from .*2025.* to .*2025.* may be missing, because the server was restored/;
     await expect(office.locator(".register .note")).toContainText(gap);
     await expect(office.getByText("It joins repeats")).toContainText(gap);
     await takePicture(office, "reads_with_gap");

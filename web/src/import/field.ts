@@ -55,7 +55,7 @@ export class Field {
     const labels = choices?.map((choice) => this.show(choice));
     if (labels) return t.forms.mustBe(this.label, formatList(labels, "disjunction"));
     if (kind === "list") return t.forms.mustBe(this.label, t.import.list);
-    return (this.isText ? t.import.mustHave : t.forms.mustBe)(this.label, limits);
+    return (kind === "string" || kind === "text" ? t.import.mustHave : t.forms.mustBe)(this.label, limits);
   }
 
   /** Dates and numbers keep the spelling that is saved.  A time or an id would tell nothing. */

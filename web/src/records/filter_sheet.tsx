@@ -5,6 +5,7 @@ import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {Draft} from "../forms/draft";
 import {Field, Part} from "../forms/fields";
+import {resolveNames} from "../forms/typed_names";
 import type {Column} from "../registers/columns";
 import {showValue} from "../registers/titles";
 import {memberOf} from "../state/descriptions";
@@ -102,7 +103,7 @@ function ValueChoice({column, ticked}: {column: Column; ticked: Signal<unknown[]
 type Entry = {column: Column; condition: Condition; from: Draft; to: Draft; refers: Draft};
 
 function startEntry(column: Column, {from, to, refers, isEmpty}: Partial<Filter> = {}): Entry {
-  const {name, path, scope, declared, target} = column;
+  const {name, path, scope, declared, target, isPrivate} = column;
   const kind = declared.kind !== "any" ? declared.kind : target ? "string" : "int";
   // A bound can lie outside the limits of the column.
   const type = {
@@ -112,7 +113,7 @@ function startEntry(column: Column, {from, to, refers, isEmpty}: Partial<Filter>
     presumed: declared.presumed,
   };
   const make = (value: unknown, isOptional: boolean): Draft =>
-    new Draft(type, value, {name, path, scope, isOptional});
+    new Draft(type, value, {name, path, scope, isOptional, isPrivate});
   const usual = (from ?? to) === undefined ? listConditions(column)[0] : "range";
   const condition = isEmpty === undefined ? usual : isEmpty ? "empty" : "notEmpty";
   return {
@@ -164,7 +165,8 @@ export function FilterSheet({columns, first, filters, onApply}: FilterSheetProps
     ticked.value = findFilter(other)?.oneOf ?? [];
     setEntry(startEntry(other, findFilter(other)));
   }
-  function submit(): boolean {
+  async function submit(): Promise<boolean> {
+    if (condition === "refers") await resolveNames(entry.refers);
     const filter = readEntry(entry, ticked.value);
     if (filter) onApply(filter);
     return !!filter;

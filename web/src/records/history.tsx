@@ -74,13 +74,15 @@ export function compareVersions(collection: string, older: unknown, newer: unkno
   const defaults = new Map(listStoredDefaults(collection));
   const isByContract = ({name, before, after}: Difference) => removed.includes(name)
     ? after === undefined : before === undefined && isSame(after, defaults.get(name));
+  // A private value that was emptied is `[]`, until the contract drops its member.
+  const staysEmpty = ({before, after}: Difference) => isEmptyList(before) && after === undefined;
   const findFormerName = (name: string) => findLineage(collection, name)?.former_names
     .filter((former) => memberOf(newer, former) !== undefined)
     .map((former) => withoutNumber(collection, former)).at(0);
   const [from, to] = [older, newer].map((value) => joinColumns(collection, value));
   const converted = listConverted(collection, older, newer);
   return findDifferences(from, to, listColumns(collection), converted)
-    .filter((one) => isContent(one) && !isByContract(one))
+    .filter((one) => isContent(one) && !isByContract(one) && !staysEmpty(one))
     .map((one) => ({...one, formerName: findFormerName(one.name)}));
 }
 

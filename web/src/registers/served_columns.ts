@@ -112,12 +112,14 @@ export function joinColumns(collection: string, stored: unknown): unknown {
   );
 }
 
-/** Returns the columns whose value has moved to their present member between two versions. */
+/** Returns the columns whose value has moved to another member between two versions. */
 export const listConverted = (collection: string, older: unknown, newer: unknown): string[] =>
   describeCollection(collection)
     .lineages.filter(({column, predecessors: earlier}) => {
       const [from, to] = [older, newer].map((one) => findStoredName(collection, column, one));
-      return from && to && earlier.includes(from) && !earlier.includes(to);
+      if (!from || !to || from === to || !earlier.includes(from)) return false;
+      // Among the earlier names, only a number tells a change of type from a renaming.
+      return !earlier.includes(to) || /_\d+$/.test(to);
     })
     .map(({column}) => column)
     .filter((column) => !describeCollection(collection).removed.includes(column));

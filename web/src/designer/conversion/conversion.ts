@@ -14,7 +14,7 @@ import {Source} from "../../import/source";
 import type {Column} from "../../registers/columns";
 import {findColumn} from "../../registers/served_columns";
 import {partsOf, typeOfRecord} from "../../registers/served_types";
-import {describeCollection, memberOf} from "../../state/descriptions";
+import {describeCollection, hasPrivate, memberOf} from "../../state/descriptions";
 import {waitUntil} from "../../state/wait_until";
 import {t} from "../../texts";
 import "../../texts/en/import";
@@ -101,6 +101,10 @@ export class Conversion {
           });
     for (const text of texts.filter((one) => isRequired && !one.trim()))
       findings.remarks.set(text, {text: t.designer.conversion.needsValue, isFault: true});
+    // Beside private values, the import takes a line break only into a long text.
+    if (next.type?.kind !== "text" && (next.private || hasPrivate(this.collection)))
+      for (const text of filled.filter((one) => one.includes("\n")))
+        findings.remarks.set(text, {text: t.designer.conversion.misfit, isFault: true});
     return {
       ...findings,
       ...(next.unique && (await this.findSeries(cells, stop))),

@@ -4,7 +4,8 @@ import type {AllowedTexts} from "../en/allowed";
 const texts: AllowedTexts = {
   allowed: {
     toRead: (admins) => `Um sie zu lesen, fragen Sie einen Admin: ${admins}.`,
-    nodeLacks: "Dieser Knoten darf sie nicht lesen oder ist noch nicht auf dem neuesten Stand.",
+    nodeLacks:
+      "Dieser Server darf sie nicht lesen oder ist noch nicht auf dem neuesten Stand. Ein Admin kann es ihm unter „Personen und Rollen“ erlauben.",
     hiddenTitle: (collection) => `${collection}: Private Werte sind für Sie verborgen.`,
     onlyStaff: "Nur das Personal der Organisationen, für die sie bestimmt sind, kann sie lesen.",
     askManager: (managers) => `Die Leitung Ihrer Organisation kann es erlauben: ${managers}.`,

@@ -5,7 +5,8 @@ import en from "../en";
 const texts = {
   allowed: {
     toRead: (admins: string): string => `To read them, ask an admin: ${admins}.`,
-    nodeLacks: "This node may not read them, or has not caught up with another office yet.",
+    nodeLacks:
+      "This server may not read them, or has not caught up yet. Under “People and roles”, an admin can let it read them.",
     hiddenTitle: (collection: string): string =>
       `${collection}: private values are hidden from you.`,
     onlyStaff: "Only the staff of the organisations that they are for can read them.",
