@@ -2,7 +2,7 @@
 // Finds the texts that a new type does not take.  The node reads them as an import would.
 import type {RegisterColumn} from "jotchain/api";
 import type {Question} from "../import/preview";
-import {describeRemark} from "../import/remarks";
+import {MISFIT_CODES, describeRemark} from "../import/remarks";
 import {plainSchemaOf} from "../registers/places";
 import {findTitles} from "../registers/titles";
 import {describeCollection, entriesOf, textsOf} from "../state/descriptions";
@@ -13,7 +13,6 @@ import {cleanText} from "../texts/unicode";
 import {type Spellings, checkCells} from "./requests";
 
 const OFFERED_TITLES_MAX = 1000;
-const MISFIT_CODES = ["invalid", "not_a_date", "not_a_whole_number"];
 
 export type Finding = {text: string; isFault: boolean};
 export type Findings = {

@@ -16,6 +16,9 @@ const keyOf = (record: unknown = "") => String(record).replace(/^[^/]*\//, "");
 const refusalOf = ({message, params}: NodeRemark): Refusal | undefined =>
   params.refusal ? {code: String(params.refusal), message, values: Object(params)} : undefined;
 
+/** These say only that a text is no value of the type. */
+export const MISFIT_CODES = ["invalid", "not_a_date", "not_a_whole_number", "mistyped_address"];
+
 export function describeRemark(remark: NodeRemark, source?: Source): string {
   const {code, message, params} = remark;
   const field = source?.findField(params.field);
@@ -24,8 +27,7 @@ export function describeRemark(remark: NodeRemark, source?: Source): string {
     (source && params.member
       ? labelIn(scopeOf(source.target), [String(params.member)])
       : String(params.label ?? ""));
-  if (field && ["invalid", "not_a_date", "not_a_whole_number"].includes(code))
-    return field.describeLimits();
+  if (field && MISFIT_CODES.includes(code)) return field.describeLimits();
   const refusal = refusalOf(remark);
   const missingRight = refusal && describeMissingRight(refusal);
   if (missingRight) return missingRight;
@@ -33,7 +35,6 @@ export function describeRemark(remark: NodeRemark, source?: Source): string {
   if (code === "missing") return t.forms.missing(label);
   if (code === "no_such_day") return t.forms.noSuchDay(label);
   if (code === "early_year") return t.forms.earlyYear(label);
-  if (code === "mistyped_address") return t.forms.mustBe(label, t.forms.email);
   if (code === "too_many_bytes") return t.forms.tooManyBytes(label);
   const texts: Record<string, (values: Record<string, string>) => string> = t.import.remarks;
   if (!Object.hasOwn(texts, code)) return describeMessage(message);

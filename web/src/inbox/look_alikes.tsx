@@ -4,6 +4,7 @@
 import type {VNode} from "preact";
 import type {Column} from "../registers/columns";
 import {isReadable} from "../registers/derived";
+import {isStoredAsText} from "../registers/served_types";
 import {findTitles, listTitleColumns} from "../registers/titles";
 import {describeCollection} from "../state/descriptions";
 import {useQuery} from "../state/query";
@@ -26,10 +27,11 @@ import type {Part} from "./parts";
 
 const SEARCHED_TEXT = /^(?=.*[\p{L}\p{N}]).{1,100}$/u;
 
-function findKind({name, declared: {kind, key}, scope}: Column): Answer["kind"] | undefined {
+function findKind({name, declared: {kind, key}, type, scope}: Column): Answer["kind"] | undefined {
   if (kind === "date") return "date";
+  const isLine = type.isText && isStoredAsText({kind}) && !["text", "choice", "ref"].includes(kind);
   if (describeCollection(scope.name).key.join() === name) return "key";
-  if ((kind !== "string" && kind !== "email") || key) return undefined;
+  if (!isLine || key) return undefined;
   return listTitleColumns(scope.name).some((one) => one.name === name) ? "title" : "text";
 }
 
