@@ -100,10 +100,25 @@ export const isHiddenCollection = (name: string): boolean =>
 /** The action that lets the running numbers of a collection skip ahead. */
 export const nameSkipAction = (collection: string): string => `skip_${collection}_numbers`;
 
+/** The page of a record asks about each action once for each linked table. */
+const actionsByName = computed(
+  () =>
+    new Map(
+      currentContracts.value
+        .toReversed()
+        .flatMap((contract) =>
+          contract.functions.map((name) => [
+            name,
+            {contract, action: contract.actions.find((one) => one.name === name)},
+          ]),
+        ),
+    ),
+);
+
 export const findContractOfAction = (name: string): Register | undefined =>
-  currentContracts.value.find(({functions}) => functions.includes(name));
+  actionsByName.value.get(name)?.contract;
 export const findRegisterAction = (name: string): RegisterAction | undefined =>
-  findContractOfAction(name)?.actions.find((one) => one.name === name);
+  actionsByName.value.get(name)?.action;
 
 /** An action for programs has no button, and one that picks a row has its buttons in the rows. */
 export function hasOwnButton(name: string): boolean {
@@ -114,7 +129,7 @@ export function hasOwnButton(name: string): boolean {
 /** Describes an action of a contract that declares collections.  Others have no description. */
 export function describeAction(name: string): ActionDescription | undefined {
   const contract = findContractOfAction(name);
-  if (!contract || !listTableNames(contract).some(isDeclared)) return;
+  if (!contract || !contract.tables.some((table) => isDeclared(table.name))) return;
   const action = findRegisterAction(name);
   if (!action || action.verb === "written" || !findTable(contract, action.table))
     return {collection: "", order: action?.order ?? [], isForAddressee: !!action?.parties.length};

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The records that refer to a record, for its page.
+import {type ReadonlySignal, useSignal} from "@preact/signals";
 import type {LedgerFunction, RecordName} from "jotchain/types";
 import type {VNode} from "preact";
-import {useLayoutEffect, useState} from "preact/hooks";
+import {useLayoutEffect} from "preact/hooks";
 import {openCall} from "../../forms/call";
 import {makeCellDraft} from "../../forms/cells";
 import {type Column, withInnerReferences} from "../../registers/columns";
@@ -160,29 +161,38 @@ function ReferringList({columns, column, id, derived, onCount}: SectionProps): V
 
 const identify = ({column}: Link): string => `${column.scope.name}.${column.name}`;
 
+type MenuProps = {id: string; links: Link[]; counts: ReadonlySignal<Map<string, number>>};
+
+/** Only this part reads `counts`, so the answer for one table does not render all others again. */
+function AddMenu({id, links, counts}: MenuProps): VNode | null {
+  const empty = links.filter((link) => counts.value.get(identify(link)) === 0 && findAdding(link));
+  if (empty.length === 0) return null;
+  return (
+    <div class="buttons unprinted">
+      <Menu label={t.register.add} icon="plus">
+        {empty.map((link) => (
+          <AddButton key={identify(link)} {...link} id={id} isInMenu />
+        ))}
+      </Menu>
+    </div>
+  );
+}
+
 /** The tables in which the user has work come first.  Those without rows share one menu. */
 export function Referring({record: {key: id}, links, derived}: Props): VNode {
-  const [counts, setCounts] = useState(new Map<string, number>());
-  const empty = links.filter((link) => counts.get(identify(link)) === 0 && findAdding(link));
+  const counts = useSignal(new Map<string, number>());
+  const withTasks = links.filter(hasTasks);
   return (
     <>
-      {[...links.filter(hasTasks), ...links.filter((link) => !hasTasks(link))].map((link) => (
+      {[...withTasks, ...links.filter((link) => !withTasks.includes(link))].map((link) => (
         <ReferringList
           key={identify(link)}
           {...link}
           {...{id, derived}}
-          onCount={(count) => setCounts((old) => new Map(old).set(identify(link), count))}
+          onCount={(count) => (counts.value = new Map(counts.peek()).set(identify(link), count))}
         />
       ))}
-      {empty.length > 0 && (
-        <div class="buttons unprinted">
-          <Menu label={t.register.add} icon="plus">
-            {empty.map((link) => (
-              <AddButton key={identify(link)} {...link} id={id} isInMenu />
-            ))}
-          </Menu>
-        </div>
-      )}
+      <AddMenu {...{id, links, counts}} />
     </>
   );
 }
