@@ -91,7 +91,12 @@ const STEPS = {
       IVO,
     ]);
     await submit(office, {Teacher: IVO, Capacity: "30", "Enrol until": "2099-01-01T12:00"});
+    const steps = office.locator(".head").getByRole("button", {name: /^(Offer|Enrol|Join)/});
+    await expect(steps).toHaveText(["Enrol"]);
+    await go(office, "records/courses/C2");
+    await expect(steps).toHaveCount(2);
     await send(node, enrol("C1", "S1"), enrol("C2", "S2"));
+    await expect(steps).toHaveText(["Join the waiting list"]);
   },
 
   async "a cancellation promotes the student who waits"({office, zoe, node}) {

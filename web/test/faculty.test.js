@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import {test} from "node:test";
 import {addUpBallots} from "../src/faculty/count";
-import {findStanding} from "../src/faculty/standing";
+import {findStanding, listFailingActions} from "../src/faculty/standing";
 
 test("a count keeps unknown letters apart from choices that never arrived", () => {
   const groups = [
@@ -42,4 +42,17 @@ test("a student gets the button that can work", () => {
   assert.equal(find({deadline: 9}, open), "enrolled");
   assert.equal(find({}, {waits: true}), "leave_waiting_list");
   assert.equal(find({}, {isEnrolled: false}), "left");
+});
+
+test("a registrar gets no button that fails whatever she enters", () => {
+  const listUsable = (hasTerm, offer) =>
+    ["offer_with_deadline", "enrol_student", "join_waiting_list"]
+      .filter((action) => !listFailingActions(hasTerm, offer).includes(action))
+      .join();
+  assert.equal(listUsable(false), "enrol_student");
+  assert.equal(listUsable(true), "offer_with_deadline,enrol_student");
+  assert.equal(listUsable(true, {freeSeats: Infinity, waiting: 0}), "enrol_student");
+  assert.equal(listUsable(true, {freeSeats: 0, waiting: 0}), "join_waiting_list");
+  assert.equal(listUsable(true, {freeSeats: 1, waiting: 2}), "enrol_student,join_waiting_list");
+  assert.equal(listUsable(true, {freeSeats: 0, waiting: 100}), "");
 });

@@ -5,6 +5,7 @@ import type {Row} from "jotchain/types";
 import type {VNode} from "preact";
 import type {RecordAdditions} from "../records/additions";
 import {describeCollection} from "../state/descriptions";
+import type {Topic} from "../state/events";
 import {findFunction, hasRole, me} from "../state/network";
 import {type Query, useQuery} from "../state/query";
 
@@ -14,14 +15,27 @@ export type FacultyParts = {list?: VNode; record?: (row: Row<unknown>) => Record
 const isOnlyStudent = (): boolean =>
   hasRole("student") && !["admin", "registrar", "teacher"].some(hasRole);
 
-export function useFacultyParts(table: string): Query<FacultyParts> {
-  const hasTerms = describeCollection(table).contract === "faculty" && !!findFunction("begin_term");
-  const showsOffers = hasTerms && table === "courses" && isOnlyStudent();
-  const hasParts = showsOffers || (hasTerms && table === "votes");
-  const query = useQuery(
-    showsOffers ? ["study_terms", `wallets/${me.value!.id}`] : [],
-    async (signal) => (hasParts ? (await import("./parts")).readParts(table, signal) : {}),
-    [table, hasParts],
-  );
-  return hasParts ? query : {data: {}, isLoading: false};
+type Loader = {topics: Topic[]; load: (signal: AbortSignal) => Promise<FacultyParts>};
+
+function findLoader(table: string, key?: string): Loader | undefined {
+  if (describeCollection(table).contract !== "faculty" || !findFunction("begin_term")) return;
+  const load: Loader["load"] = async (signal) => (await import("./parts")).readParts(table, signal);
+  if (table === "votes") return {topics: [], load};
+  if (table !== "courses") return;
+  if (isOnlyStudent()) return {topics: ["study_terms", `wallets/${me.value!.id}`], load};
+  if (key === undefined || !hasRole("registrar")) return;
+  return {
+    topics: ["study_terms", `courses/${key}`],
+    load: async (signal) => (await import("./parts")).readRegistrarParts(key, signal),
+  };
+}
+
+/** `key` is that of the shown record. */
+export function useFacultyParts(table: string, key?: string): Query<FacultyParts> {
+  const loader = findLoader(table, key);
+  const query = useQuery(loader?.topics ?? [], async (signal) => loader?.load(signal) ?? {}, [
+    table,
+    !!loader,
+  ]);
+  return loader ? query : {data: {}, isLoading: false};
 }

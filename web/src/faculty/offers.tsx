@@ -34,7 +34,7 @@ type Line = {
 
 const RUNS = "course_runs";
 
-function readOffer(run: Row<unknown>): Offer {
+export function readOffer(run: Row<unknown>): Offer {
   const readNumber = (column: string): number => Number(readCell(RUNS, run, column) ?? Infinity);
   const until = textOf(readCell(RUNS, run, "enrol_until"));
   return {

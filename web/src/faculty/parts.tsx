@@ -2,7 +2,8 @@
 import {walletId} from "../state/session";
 import {listPublicRows} from "./cells";
 import type {FacultyParts} from "./index";
-import {Offers} from "./offers";
+import {Offers, readOffer} from "./offers";
+import {listFailingActions} from "./standing";
 import {loadFacultyTexts} from "./texts";
 import {addToVote} from "./vote";
 
@@ -31,6 +32,17 @@ async function readCourseParts(signal: AbortSignal): Promise<FacultyParts> {
     list: <Offers study={study} />,
     record: ({key}) => ({omitted: REPLACED_BY_OFFER, notes: <Offers study={study} course={key} />}),
   };
+}
+
+export async function readRegistrarParts(
+  course: string,
+  signal: AbortSignal,
+): Promise<FacultyParts> {
+  const [term] = await listPublicRows("study_terms", {state: "present"}, signal);
+  const runs = term
+    ? await listPublicRows("course_runs", {study_term: term.key, course}, signal)
+    : [];
+  return {record: () => ({omitted: listFailingActions(!!term, runs.map(readOffer).at(0))})};
 }
 
 export async function readParts(table: string, signal: AbortSignal): Promise<FacultyParts> {

@@ -39,7 +39,7 @@ export function Records<V>(props: RecordsProps<V>) {
   const {collection, id, view, own, list = {}, record} = props as RecordsProps<unknown>;
   useLayoutEffect(() => void (lastTable.name = collection));
   const query = useQuery([isDeclared(collection) ? "epochs" : collection], () => client.collections(), [collection]);
-  const faculty = useFacultyParts(collection);
+  const faculty = useFacultyParts(collection, id);
   function add(row: Row<unknown>): RecordAdditions {
     const added = (record ?? faculty.data?.record)?.(row);
     return {...added, buttons: <>{added?.buttons}<RecordButtons {...{collection, row}}/></>};
