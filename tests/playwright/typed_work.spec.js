@@ -53,6 +53,22 @@ test("a form moves to the next version", async ({office, usualRegister: node}) =
   });
 });
 
+test("the Back button asks before it discards a filled form", async ({office}) => {
+  const dialog = office.getByRole("dialog");
+  const answers = ["dismiss", "accept"];
+  office.on("dialog", (question) => question[answers.shift()]());
+  await openTable(office, "Holders");
+  await click(office.locator("main"), "Add holder");
+  await dialog.getByLabel(/^Name/).fill("Ada Quill");
+  await office.evaluate(() => history.back());
+  await expect.poll(() => answers).toEqual(["accept"]);
+  await expect(office).toHaveURL(/#records\/holders/);
+  await expect(dialog.getByLabel(/^Name/)).toHaveValue("Ada Quill");
+  await office.evaluate(() => history.back());
+  await expect(dialog).toBeHidden();
+  expect(answers).toEqual([]);
+});
+
 test("a value that has become public needs her consent", async ({office, usualRegister: node}) => {
   const action = (privacy) =>
     `action note(text: ${privacy}string(1..50)) by clerk { require(true, "always"); }\n`;

@@ -105,6 +105,7 @@ const texts: Texts = {
     nothingFound: "Nichts gefunden",
     nothingChanged: "Es wurde nichts geändert.",
     escapeAgain: "Ihre Eingaben sind nicht gespeichert. Ein weiteres Escape verwirft sie.",
+    leave: "Ihre Eingaben sind nicht gespeichert. Seite verlassen?",
     notFound: "Diese Seite gibt es nicht",
     checkAddress: "Vielleicht ist die Adresse falsch geschrieben.",
   },

@@ -42,6 +42,7 @@ const texts = {
     nothingFound: "Nothing found",
     nothingChanged: "Nothing was changed.",
     escapeAgain: "Your entries are not saved. Press Escape again to discard them.",
+    leave: "Your entries are not saved. Leave this page?",
     notFound: "This page does not exist",
     checkAddress: "The address may have been typed wrongly.",
   },

@@ -3,7 +3,7 @@ import {signal} from "@preact/signals";
 import type {ComponentChildren as Children, VNode} from "preact";
 import {useLayoutEffect, useRef, useState} from "preact/hooks";
 import {describeError} from "../state/errors";
-import {route} from "../state/router";
+import {route, useLeaveWarning} from "../state/router";
 import {isInTerminal, walletId} from "../state/session";
 import {t} from "../texts";
 import {Button, Note} from "../ui/basics";
@@ -54,6 +54,7 @@ export function Sheet(props: SheetProps) {
   const [entries, setEntries] = useState<"none" | "unsaved" | "warned">("none");
   const body = useRef<HTMLDivElement>(null);
   const isAsking = isBusy && isInTerminal();
+  useLeaveWarning(entries !== "none" && !!(action || isBlocked) && !isBusy && t.common.leave);
   useLayoutEffect(() => {
     if (refusal || isAsking) body.current!.scrollTo(0, 0);
   }, [refusal, isAsking]);
