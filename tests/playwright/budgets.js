@@ -52,6 +52,9 @@ function measure(warning) {
   const misfits = [];
   for (const text of all.filter(({parentElement}) => !isInGrid(parentElement))) {
     const clip = findClip(text.parentElement);
+    const pinned = text.parentElement.closest("tr")?.querySelector(".row-actions");
+    if (pinned && !pinned.contains(text))
+      clip.right = Math.min(clip.right, pinned.getBoundingClientRect().left);
     for (const {0: word, index} of text.data.matchAll(/[\p{L}\d]+/gu)) {
       const range = new Range();
       range.setStart(text, index);

@@ -37,8 +37,9 @@ export function chooseSummary({gridColumns: columns, options}: ShownList): GridC
 
 /** A choice speaks for itself. */
 function needsLabel(column: Column, row: TitledRow): boolean {
-  const hasValue = column.isDerived || memberOf(row.value, column.name) !== undefined;
-  return isDayOrTime(column) || (isMain(column) && !column.choices && hasValue);
+  const {name, isDerived, choices} = column;
+  const isShown = isDerived || memberOf(row.value, name) !== undefined || !!row.missing?.[name];
+  return isShown && (isDayOrTime(column) || (isMain(column) && !choices));
 }
 
 type Props = {collection: string; row: TitledRow; columns: GridColumn[]};

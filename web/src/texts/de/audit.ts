@@ -66,7 +66,7 @@ const texts: AuditTexts = {
     otherDay: "Anderer Tag…",
     present: "Heutigen Stand zeigen",
     zone: "Zeitzone",
-    zones: {contract: "Die des Registers", local: "Die dieses Computers", utc: "UTC"},
+    zones: {contract: "Register", local: "Computer", utc: "UTC"},
     endOfDay: (day, zone, block) =>
       `Stand am Ende des ${day}, ${zone}${block ? ` (Block ${block})` : ""}.`,
     notOver: "Dieser Tag ist noch nicht vorbei. Es können weitere Änderungen folgen.",

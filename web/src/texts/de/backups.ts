@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {BackupTexts} from "../en/backups";
+import {formatNumber} from "../format";
 
 const TELL_OPERATOR = "Sagen Sie es der Person, die diesen Server betreibt.";
 const ASK_OPERATOR = `Laden Sie jetzt eine herunter. ${TELL_OPERATOR}`;
@@ -13,7 +14,7 @@ const texts: BackupTexts = {
       "Eine heruntergeladene Sicherung enthält alle Daten und Schlüssel dieses Servers. Nur " +
       "sein Wiederherstellungsblatt öffnet die Datei.",
     alone: (count) =>
-      `${count} ${count === 1 ? "privater Wert hat" : "private Werte haben"} keine zweite Kopie.`,
+      `${formatNumber(count)} ${count === 1 ? "privater Wert hat" : "private Werte haben"} keine zweite Kopie.`,
     sinceBackup: (time) => `Die letzte Sicherung (${time}) enthält nur die früheren.`,
     aloneAdvice:
       "Fällt die Festplatte dieses Servers aus, gehen private Werte verloren. " +

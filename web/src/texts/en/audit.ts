@@ -71,7 +71,7 @@ const texts = {
     otherDay: "Another day…",
     present: "Show the present",
     zone: "Time zone",
-    zones: {contract: "That of the register", local: "That of this computer", utc: "UTC"},
+    zones: {contract: "Register", local: "Computer", utc: "UTC"},
     endOfDay: (day: string, zone: string, block?: string): string =>
       `As of the end of ${day}, ${zone}${block ? ` (block ${block})` : ""}.`,
     notOver: "This day is not over, so further changes can follow.",

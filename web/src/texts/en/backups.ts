@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // English texts of backups.  The first page does not load them.
 import en from "../en";
+import {formatNumber} from "../format";
 
 const ASK_OPERATOR = "Download one now, and tell the person who runs this server.";
 
@@ -13,7 +14,7 @@ const texts = {
       "A downloaded backup has all data and keys of this server. Only its recovery sheet " +
       "opens the file.",
     alone: (count: number): string =>
-      `${count} private ${count === 1 ? "value has" : "values have"} no second copy.`,
+      `${formatNumber(count)} private ${count === 1 ? "value has" : "values have"} no second copy.`,
     sinceBackup: (time: string): string => `The last backup (${time}) has only the earlier ones.`,
     aloneAdvice: "Private values are lost if this server’s disk fails. Make a backup.",
     problems: {
