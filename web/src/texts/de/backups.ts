@@ -47,7 +47,7 @@ const texts: BackupTexts = {
     downloading: "Wird heruntergeladen …",
     saved: "Die Sicherung ist vollständig.",
     keep:
-      "Bewahren Sie die Datei getrennt vom Wiederherstellungsblatt auf. Löschen Sie ältere, " +
+      "Bewahren Sie die Datei getrennt vom Wiederherstellungsblatt auf. Löschen Sie ältere Sicherungen, " +
       "denn sie enthalten gelöschte Werte.",
     lacksFiles: "Ihr fehlen Dateien, die auf dem Server beschädigt sind. Behalten Sie die älteren.",
     failed: "Es wurde keine Sicherung gespeichert.",

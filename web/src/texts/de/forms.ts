@@ -177,7 +177,7 @@ const texts: FormTexts = {
       "Verknüpfte Einträge und Zertifikate behalten ihre Werte. Haken Sie dafür die Zeilen " +
       "in der Tabelle an, und wählen Sie „Mit allen verknüpften Einträgen löschen“.",
     eraseEffect: (day) =>
-      `Alle Stellen entfernen die privaten Werte am ${day}. Bis dahin stehen sie im ` +
+      `Alle Server entfernen die privaten Werte am ${day}. Bis dahin stehen sie im ` +
       `Verlauf und in früheren Ständen, sodass Sie sie nach einem Irrtum neu eingeben können.`,
     untick: "Wählen Sie ab, was Sie aufbewahren müssen",
     onlyEarlier: (label) =>

@@ -13,7 +13,7 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
       "Das lässt sich nicht rückgängig machen. Andere Admins können danach weder Ihr Wallet " +
       "sperren noch seinen Schlüssel ersetzen.",
     withOthers:
-      "Ihre eigenen Rollen können Sie dann allein an Dienstkonten vergeben. Für Personen " +
+      "Ihre eigenen Rollen können Sie dann selbst an Dienstkonten vergeben. Für Personen " +
       "brauchen diese Rollen die Freigabe der Admins.",
     accept: "Dienstkonten vorbereiten",
     obstacles: {

@@ -45,7 +45,7 @@ const texts = {
     downloading: "Downloading…",
     saved: "The backup is complete.",
     keep:
-      "Keep the file apart from the recovery sheet. Delete older ones, because they keep " +
+      "Keep the file apart from the recovery sheet. Delete older backups, because they keep " +
       "erased values.",
     lacksFiles: "It lacks files that are damaged on the server, so keep the older ones.",
     failed: "No backup was saved.",

@@ -55,7 +55,7 @@ const texts = {
     ],
     proposer_alone: (name, day) => [
       `${name} can apply this alone from ${day} on.`,
-      "Another admin prevents that by saving anything before.",
+      "Another admin prevents that by saving anything before that day.",
     ],
   } as Record<string, (name: string, day: string) => string[]>,
 };

@@ -145,7 +145,7 @@ const texts = {
     whatIsPublic: "What is not private",
     publicAdvice: "The other columns are private, but no heading is.",
     confirmPublic: "These columns will never be private",
-    confirmLists: ", and so may these lists",
+    confirmLists: ", nor will these lists",
     listsArePublic:
       "These lists of choices are not private either, so they should not name people.",
     listTable:

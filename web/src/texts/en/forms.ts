@@ -177,7 +177,7 @@ const texts = {
       "Linked records and certificates keep their values. To erase those too, tick the rows " +
       "in the table, and choose Erase with all linked records under More actions.",
     eraseEffect: (day: string) =>
-      `The private values are removed everywhere on ${day}. Until then the ` +
+      `All servers remove the private values on ${day}. Until then the ` +
       `history and earlier days show them, so you can enter them again after a mistake.`,
     untick: "Untick what you must keep",
     onlyEarlier: (label: string) =>

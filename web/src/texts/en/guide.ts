@@ -16,7 +16,7 @@ const texts = {
       signIn: [
         "Sign in",
         "Choose your wallet file and type its passphrase.",
-        "Give neither to anyone. Together they sign in your name.",
+        "Give neither to anyone. With both, others can act as you.",
         "With “Use a passkey next time”, one touch is enough on this computer. Keep the file.",
         "Sign out under Settings when you leave.",
       ],

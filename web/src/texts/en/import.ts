@@ -210,13 +210,13 @@ const texts = {
       numbering_rows: ({rows}: Values) =>
         `These rows number the columns, and are left out: ${rows}.`,
       possible_key: ({label}: Values) =>
-        `Shall ${label} be the key? It then is never private. ` +
+        `Shall ${label} be the key? If so, it is never private. ` +
         "Otherwise it stays private, and the records get running numbers.",
       personal_key: ({label}: Values) =>
         `The numbers in ${label} may identify people. Shall they be the key nevertheless? ` +
-        "They then are never private.",
+        "If so, they are never private.",
       doubtful_reference: ({label, table}: Values) =>
-        `Do the values in ${label} mean the records of ${table}? They then are never private.`,
+        `Do the values in ${label} mean the records of ${table}? If so, they are never private.`,
       sibling_sheets: ({sheets}: Values) =>
         `The sheets ${sheets} have the same columns. Shall they become one table? ` +
         "It gets a column for the name of the sheet, and no formulas or drop-downs.",

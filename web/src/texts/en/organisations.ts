@@ -13,7 +13,7 @@ const texts = {
       "You cannot undo this. Afterwards, other admins can neither revoke your wallet nor " +
       "replace its key.",
     withOthers:
-      "You can then give your own roles to service accounts alone. Giving them to a colleague " +
+      "You can then give your own roles to service accounts yourself. Giving them to a colleague " +
       "needs the approval of the admins.",
     accept: "Prepare service accounts",
     obstacles: {

@@ -23,14 +23,13 @@ const texts = {
       `A statement can have ${limit} tables. Make a second one for the others.`,
     owner: "Organisation",
     allOwners: "All organisations",
-    ownerHint:
-      "It also has the records of others that name it. For the rest, it shows only when they changed.",
+    ownerHint: "Records of others that name it are included. The rest show only when they changed.",
     private: "Include private values",
     privateHint:
       "Everyone who gets the file can read the private values and reasons in it. " +
       "A later erasure does not reach the file.",
     files: "Include attached files",
-    filesHint: "A private file also needs the private values.",
+    filesHint: "Private files come only with the private values.",
     make: "Make audit statement",
     making: "The node is making the audit statement.",
     saved: (name: string): string => `${name} was saved.`,
