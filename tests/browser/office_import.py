@@ -5,7 +5,7 @@ import subprocess
 import zipfile
 
 from browser.devtools import Browser
-from harness import FOLDER, TESTS
+from harness import FOLDER, TESTS, claims_of
 from browser.importer import STUDENT_HEADER, ImportPage, list_students
 from browser.office import ANNA, INES, WEN, start_office
 
@@ -23,8 +23,12 @@ def test_shared_cases():
     for case in CASES["write"]:
         assert page.run(f"tested.writeCell({json.dumps(case['cell'])})") == case["text"], case
     page.run("tested.template.value = {...tested.NO_TEMPLATE, dates: ['born']}")  # as in a university
+    function = claims_of(node.get("/v1/functions/add_course")["token"]) | {"version": 9}
+    function["params"]["properties"] |= {case["field"]: case["schema"] for case in CASES["date_fields"]}
+    ANNA.submit(node, {"action": "register_function", "token": ANNA.sign_token("function+jwt", function)})
+    served = node.get("/v1/functions/add_course")["parameters"]["parts"]
     for case in CASES["date_fields"]:
-        found = f"tested.typeOf(...{json.dumps([case['schema'], case['field']])}, tested.NO_SCOPE)"
+        found = f"tested.typeOf(...{json.dumps([served[case['field']], case['field']])}, tested.NO_SCOPE)"
         assert page.run(f"[tested.DATE_TYPE, tested.PRESUMED_DATE_TYPE].includes({found})") == case["is_date"], case
 
 

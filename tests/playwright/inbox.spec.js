@@ -134,6 +134,7 @@ test("two clerks work through the inbox", async ({office, browser, usualRegister
   await acceptEntry(office, number, {"Holder ID": "H600", Name: "Quentin Zabriskie Jr."});
   await late.getByRole("button", {name: "Accept"}).click();
   await expect(late).toContainText("Your record was not saved. This entry is not in your inbox.");
+  await late.getByRole("button", {name: "Cancel"}).click();
   const {records} = await node.get("/v1/private/holders?q=Zabriskie&where.born=1984-05-17");
   expect(records).toMatchObject([{key: "H600"}]);
   expect((await node.get("/v1/private/holders?q=Jr")).records).toMatchObject([{key: "H600"}]);
