@@ -78,8 +78,8 @@ const char* name_reason(Reason reason) {
 
 class RegisterWriter {
   public:
-    RegisterWriter(const Register& parsed, const std::string& language)
-        : register_{parsed}, language_{language} {}
+    RegisterWriter(const Register& parsed, const std::string& language, TableSchemas schemas)
+        : register_{parsed}, language_{language}, schemas_{schemas} {}
 
     [[nodiscard]] Json write() const {
         Json::Array messages;
@@ -152,7 +152,7 @@ class RegisterWriter {
         if (!column.schema.is_null()) {
             json.set("schema", column.schema);
             json.set("type", write_type(column.schema, column.name));
-            json.set("changes", write_changes(column));
+            if (auto changes = write_changes(column)) json.set("changes", std::move(*changes));
         }
         if (!column.default_value.is_null()) json.set("default", column.default_value);
         if (table.lineage.defaults.contains(path))
@@ -238,27 +238,28 @@ class RegisterWriter {
     }
 
     [[nodiscard]] Json write(const Table& table) const {
-        auto json = Json::object({{"checks", write(table.checks)},
-                                  {"closed", table.is_closed()},
-                                  {"columns", write(table.with_derived().columns, table)},
-                                  {"comment", table.comments.choose(language_, table.comment)},
-                                  {"declared", table.is_declared},
-                                  {"hidden", table.is_hidden},
-                                  {"key", write(table.key)},
-                                  {"label", write(table.labels)},
-                                  {"lineages", write(table.lineage)},
-                                  {"name", table.name},
-                                  {"order", write(table.order)},
-                                  {"owned", table.is_owned},
-                                  {"privacy", name_privacy(table.privacy)},
-                                  {"prominence", name_prominence(table.prominence)},
-                                  {"removed", write(table.lineage.removed)},
-                                  {"schema", table.schema},
-                                  {"shared", table.is_shared},
-                                  {"sign_offs", write(table.sign_offs)},
-                                  {"singular", table.singular},
-                                  {"singular_label", write(table.singular_labels)},
-                                  {"title", table.title}});
+        auto json = Json::object(
+            {{"checks", write(table.checks)},
+             {"closed", table.is_closed()},
+             {"columns", write(table.with_derived().columns, table)},
+             {"comment", table.comments.choose(language_, table.comment)},
+             {"declared", table.is_declared},
+             {"hidden", table.is_hidden},
+             {"key", write(table.key)},
+             {"label", write(table.labels)},
+             {"lineages", write(table.lineage)},
+             {"name", table.name},
+             {"order", write(table.order)},
+             {"owned", table.is_owned},
+             {"privacy", name_privacy(table.privacy)},
+             {"prominence", name_prominence(table.prominence)},
+             {"removed", write(table.lineage.removed)},
+             {"schema", schemas_ == TableSchemas::whole ? table.schema : Json::object()},
+             {"shared", table.is_shared},
+             {"sign_offs", write(table.sign_offs)},
+             {"singular", table.singular},
+             {"singular_label", write(table.singular_labels)},
+             {"title", table.title}});
         if (!table.has_objects && !table.columns.empty()) json.set("single_value", true);
         if (has_ballots(table)) json.set("secret_choices", true);
         if (!table.menu_group.empty()) json.set("menu_group", table.menu_group);
@@ -324,12 +325,13 @@ class RegisterWriter {
 
     const Register& register_;
     const std::string& language_;
+    TableSchemas schemas_;
 };
 
 }  // namespace
 
-Json write_register(const Register& parsed, const std::string& language) {
-    return RegisterWriter{parsed, language}.write();
+Json write_register(const Register& parsed, const std::string& language, TableSchemas schemas) {
+    return RegisterWriter{parsed, language, schemas}.write();
 }
 
 }  // namespace registers

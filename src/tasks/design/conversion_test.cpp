@@ -98,7 +98,8 @@ TEST(Conversion, accepts_exactly_the_changes_that_the_node_lists) {
         const auto compiled = lang::compile(source);
         ASSERT_TRUE(compiled) << lang::format_diagnostic(compiled.error()[0], source, "changed");
         const auto column = registers::parse_register(*compiled)->table("tools").column("a");
-        const auto changes = registers::write_changes(column);
+        const auto changes = registers::write_changes(column).value_or(
+            Json::object({{"kinds", Json::Array{}}, {"privacy", false}}));
         const auto accepts = [&](Kind kind, std::size_t decimals, bool is_private) {
             const NewType type{kind, is_private, decimals, {"x"}, "rooms"};
             try {

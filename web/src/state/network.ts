@@ -229,7 +229,8 @@ async function loadMembers() {
 
 /** Returns the contracts in the order of `contracts`, with the labels of this language. */
 export async function requestContracts(language: string, signal?: AbortSignal) {
-  const list: Api.RegisterList = await client.request("/v1/registers", {query: {language}, signal});
+  const query = {language, table_schemas: false};
+  const list: Api.RegisterList = await client.request("/v1/registers", {query, signal});
   return list.registers.toSorted((a, b) => b.height - a.height);
 }
 

@@ -37,8 +37,11 @@ Response list_parsed_registers(const ChainRequest& request) {
     const auto language = query_value(request.query, "language").value_or("");
     if (auto refusal = refuse_label_language(language)) return std::move(*refusal);
     Json::Array items;
+    const auto schemas = query_value(request.query, "table_schemas") == "false"
+                             ? registers::TableSchemas::empty
+                             : registers::TableSchemas::whole;
     for (const auto& parsed : registers::list_registers(request.tip.state))
-        items.push_back(registers::write_register(*parsed, language));
+        items.push_back(registers::write_register(*parsed, language, schemas));
     return json_response(Json::object({{"registers", std::move(items)}}));
 }
 

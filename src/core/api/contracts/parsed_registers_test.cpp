@@ -58,6 +58,17 @@ TEST_F(ParsedRegisters, are_the_same_in_the_list_alone_and_as_a_draft) {
     EXPECT_THAT(node.get("/v1/registers/shelf").body, testing::Not(testing::HasSubstr("Bestand")));
 }
 
+TEST_F(ParsedRegisters, have_empty_schemas_of_tables_on_request) {
+    const auto find_first_table = [&](const char* query) {
+        const auto list = base::parse_json(node.get("/v1/registers", query).body).value();
+        return list.find("registers")->array()->at(0).find("tables")->array()->at(0);
+    };
+    auto expected = find_first_table("");
+    EXPECT_NE(*expected.find("schema"), Json::object());
+    expected.set("schema", Json::object());
+    EXPECT_EQ(find_first_table("table_schemas=false"), expected);
+}
+
 TEST_F(ParsedRegisters, refuse_an_unknown_contract_and_a_long_language) {
     for (const char* path : {"/v1/registers/other", "/v1/registers/No%20name"})
         EXPECT_EQ(node.get(path).status, 404) << path;

@@ -2,6 +2,7 @@
 #include "registers/types/changes.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "contract/formats.hpp"
@@ -25,7 +26,7 @@ bool is_convertible(const ChangingType& old, const ChangingType& next) {
     return (has_adjustable_length(old.kind) || old.kind == choice) && is_read_from_texts(next.kind);
 }
 
-Json write_changes(const Column& column) {
+std::optional<Json> write_changes(const Column& column) {
     const auto schema = column.plain_schema();
     const auto kind = read_declared_kind(schema);
     const ChangingType old{kind, static_cast<std::size_t>(column.type.decimals),
@@ -37,10 +38,10 @@ Json write_changes(const Column& column) {
     for (const Kind next : list_kinds())
         if (is_free && is_convertible(old, {next, contract::kDeclaredDecimalsMax, old.is_private}))
             kinds.emplace_back(std::string{name_kind(next)});
+    const bool has_privacy = is_free && is_convertible(old, {kind, old.decimals, !old.is_private});
+    if (kinds.empty() && !has_length && !has_privacy) return std::nullopt;
     return Json::object(
-        {{"kinds", std::move(kinds)},
-         {"length", has_length},
-         {"privacy", is_free && is_convertible(old, {kind, old.decimals, !old.is_private})}});
+        {{"kinds", std::move(kinds)}, {"length", has_length}, {"privacy", has_privacy}});
 }
 
 }  // namespace registers

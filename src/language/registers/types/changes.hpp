@@ -2,6 +2,7 @@
 // Which other types a stored column can get.  The designer enforces this, and the page offers it.
 #pragma once
 #include <cstddef>
+#include <optional>
 
 #include "base/json.hpp"
 #include "registers/types/kind.hpp"
@@ -25,7 +26,8 @@ bool has_adjustable_length(Kind kind);
 /// A change of the length alone is not covered.
 bool is_convertible(const ChangingType& old, const ChangingType& next);
 
-/// Returns a RegisterChanges of openapi/schemas.json, for a column that is not a part.
-base::Json write_changes(const Column& column);
+/// Returns a RegisterChanges of openapi/schemas.json, or nothing if its type cannot change.  The
+/// column must not be a part.
+std::optional<base::Json> write_changes(const Column& column);
 
 }  // namespace registers
