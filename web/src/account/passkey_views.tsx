@@ -5,7 +5,8 @@ import {useState} from "preact/hooks";
 import {t} from "../texts";
 import "../texts/en/account";
 import {Button, Icon, Note} from "../ui/basics";
-import {Sheet, showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
+import {Sheet} from "../widgets/sheet";
 import {explainFailure} from "./failures";
 import type {OpenedFile} from "./new_wallet";
 import {

@@ -14,7 +14,7 @@ import type {Condition, Filter} from "../state/list_views";
 import {t} from "../texts";
 import {labelOfView} from "../texts/format";
 import {Button, Note} from "../ui/basics";
-import {showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
 import {followCondition, listAllColumns, listTableViews} from "./condition";
 
 /** Throws for a private value that no view of the register could have. */

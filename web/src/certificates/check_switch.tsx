@@ -11,7 +11,8 @@ import {listRecords} from "../state/records";
 import {cleanText} from "../texts/unicode";
 import {Button, Note} from "../ui/basics";
 import {Field} from "../ui/field";
-import {Sheet, showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
+import {Sheet} from "../widgets/sheet";
 import {giveNodeRoles, listMissingRoles, switchCheckPage} from "./check_page";
 import type {SitePlace} from "./site_place";
 

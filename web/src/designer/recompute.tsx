@@ -13,7 +13,8 @@ import {t} from "../texts";
 import "../texts/en/designer";
 import {formatNumber, labelOf} from "../texts/format";
 import {Button, Loading, Note} from "../ui/basics";
-import {Sheet, showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
+import {Sheet} from "../widgets/sheet";
 import {findAction, mayChange} from "./record_calls";
 import {RecordLink} from "./record_link";
 

@@ -7,7 +7,8 @@ import {LOGOS} from "../state/documents";
 import {useQuery} from "../state/query";
 import {t} from "../texts";
 import {Button} from "../ui/basics";
-import {Sheet, showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
+import {Sheet} from "../widgets/sheet";
 import {ownOffice} from "./office_records";
 import {readLogo, saveLogo} from "./store";
 

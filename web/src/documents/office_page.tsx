@@ -10,8 +10,8 @@ import {t} from "../texts";
 import "../texts/en/rights";
 import {labelOf} from "../texts/format";
 import {Button, Empty, Heading, NotFound, Note} from "../ui/basics";
+import {showDialog} from "../widgets/dialog";
 import {Loaded} from "../widgets/loaded";
-import {showDialog} from "../widgets/sheet";
 import {FirstUse} from "./first_use";
 import {
   type OfficeRecord,

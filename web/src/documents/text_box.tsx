@@ -7,7 +7,7 @@ import {contracts} from "../state/descriptions";
 import {t} from "../texts";
 import {Button} from "../ui/basics";
 import {Menu} from "../ui/menu";
-import {showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
 import {
   drawFields,
   insertField,

@@ -11,7 +11,7 @@ import {walletId} from "../state/session";
 import {t} from "../texts";
 import {labelOf, showDirections} from "../texts/format";
 import {Button, Note} from "../ui/basics";
-import {showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
 import {findTableColumn, listPublicRows, readCell} from "./cells";
 import {CountSheet} from "./count_sheet";
 

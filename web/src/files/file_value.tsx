@@ -8,7 +8,7 @@ import {t} from "../texts";
 import "../texts/en/files";
 import {showDirections} from "../texts/format";
 import {Button, Icon, Note, downloadFile} from "../ui/basics";
-import {Dialog, closeDialog, showDialog} from "../widgets/sheet";
+import {Dialog, closeDialog, showDialog} from "../widgets/dialog";
 import {CheckSheet} from "./check_sheet";
 import {
   type Content,

@@ -6,8 +6,8 @@ import {navigate} from "../state/router";
 import {t} from "../texts";
 import {Button, Empty, Icon} from "../ui/basics";
 import {isComposing, readShortcut} from "../ui/keyboard";
+import {Dialog, closeDialog, openDialog, showDialog} from "../widgets/dialog";
 import {Loaded} from "../widgets/loaded";
-import {Dialog, closeDialog, openDialog, showDialog} from "../widgets/sheet";
 import {NotSearched} from "../widgets/values";
 import type {Result, ResultGroup} from "./find";
 

@@ -14,8 +14,8 @@ import "../texts/en/register";
 import {formatNumber, labelOf, labelOfView, showDirections} from "../texts/format";
 import {Button, Empty, Facts, Heading, Note} from "../ui/basics";
 import {Pager, SearchField, Table, type TableColumn} from "../ui/table";
+import {showDialog} from "../widgets/dialog";
 import {Loaded} from "../widgets/loaded";
-import {showDialog} from "../widgets/sheet";
 import {useClaimEnd} from "./claim_end";
 import {
   type ClosedEntry,

@@ -5,7 +5,8 @@ import {client} from "../state/session";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {Note} from "../ui/basics";
-import {Sheet, showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
+import {Sheet} from "../widgets/sheet";
 
 export function RejectSheet({numbers, onDone}: {numbers: string[]; onDone: () => void}): VNode {
   const title = t.inbox.rejectTitle(numbers.length, formatNumber(numbers.length));

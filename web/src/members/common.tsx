@@ -13,7 +13,8 @@ import {mixesScripts, showInvisible, simplifyName} from "../texts/names";
 import {compareTexts} from "../texts/unicode";
 import {Copyable, Note} from "../ui/basics";
 import {QrCode} from "../ui/qr_code";
-import {Sheet, showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
+import {Sheet} from "../widgets/sheet";
 
 export const countApprovals = (adminCount: number): number => Math.floor(adminCount / 2) + 1;
 export const neededApprovals = computed(() => countApprovals(admins.value.length));

@@ -13,8 +13,8 @@ import "../texts/en/forms";
 import {fold} from "../texts/format";
 import {Avatar, Button, Empty, Heading, Icon, Note} from "../ui/basics";
 import {Pager} from "../ui/table";
+import {showDialog} from "../widgets/dialog";
 import {HeldKey} from "../widgets/held_keys";
-import {showDialog} from "../widgets/sheet";
 import {Affiliation, RecordBadge, listAdmins} from "../widgets/values";
 import {
   TerminalNote, findInvitingOrganisation, mayAdminister, mayManage, nameMember, showInvitation,

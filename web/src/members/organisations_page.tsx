@@ -21,7 +21,8 @@ import {t} from "../texts";
 import {formatList, formatNumber, formatTime} from "../texts/format";
 import {Button, Copyable, Empty, Facts, Heading, NotFound, Note} from "../ui/basics";
 import {Table} from "../ui/table";
-import {Sheet, showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
+import {Sheet} from "../widgets/sheet";
 import {RecordBadge} from "../widgets/values";
 import {JoinCommand} from "./add_server";
 import {

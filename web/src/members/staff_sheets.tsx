@@ -12,8 +12,9 @@ import {
 } from "../state/network";
 import {t} from "../texts";
 import {Button, Facts, Note} from "../ui/basics";
+import {showDialog} from "../widgets/dialog";
 import {isServiceAccount} from "../widgets/held_keys";
-import {Sheet, showDialog} from "../widgets/sheet";
+import {Sheet} from "../widgets/sheet";
 import type {OrganisationProps} from "./admin_sheets";
 import {mayAdminister, mayManage, nameMember, showOrganisation} from "./common";
 import {Admission} from "./namesakes";

@@ -7,7 +7,7 @@ import {findFunction, hasRole, isContractProposed} from "../state/network";
 import {t} from "../texts";
 import "../texts/en/incidents";
 import {Button, Note} from "../ui/basics";
-import {showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
 
 const CONTRACT = "ledger_incidents";
 const ACTION = "create_ledger_incident";

@@ -29,7 +29,7 @@ import "../texts/en/invitation";
 import {formatList} from "../texts/format";
 import {showInvisible} from "../texts/names";
 import {Button, Copyable, Note} from "../ui/basics";
-import {showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
 
 const isSaving = (wallet: string): boolean =>
   findChange("wallets", wallet)?.state.value === "waiting";

@@ -26,7 +26,8 @@ import {t} from "../texts";
 import "../texts/en/register";
 import {formatList, formatTime} from "../texts/format";
 import {Note} from "../ui/basics";
-import {Sheet, showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
+import {Sheet} from "../widgets/sheet";
 import {
   type Difference, DifferenceInWords, ValueOrEmpty, findDifferences, isContent, isSame,
 } from "./differences";

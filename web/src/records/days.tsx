@@ -10,7 +10,8 @@ import {t} from "../texts";
 import "../texts/en/audit";
 import {Button} from "../ui/basics";
 import {Field} from "../ui/field";
-import {Sheet, showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
+import {Sheet} from "../widgets/sheet";
 
 const ZONES = ["contract", "local", "utc"] as const;
 export const chosenZone = signal<(typeof ZONES)[number]>("contract");

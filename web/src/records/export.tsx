@@ -9,7 +9,8 @@ import "../texts/en/register";
 import {formatList, writeToday} from "../texts/format";
 import {Note} from "../ui/basics";
 import {downloadCsv, downloadFile, escapeFormulas, quoteCell} from "../ui/download";
-import {Sheet, showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
+import {Sheet} from "../widgets/sheet";
 import {ExportButton} from "./record_table";
 
 export type ExportFormat = "csv" | "xlsx";

@@ -2,7 +2,8 @@
 import {useState} from "preact/hooks";
 import {describeFailure} from "../forms/refusals";
 import {Note} from "../ui/basics";
-import {Sheet, showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
+import {Sheet} from "../widgets/sheet";
 
 /** Returns a function that shows why a task without a form of its own has failed. */
 export const reportFailure =

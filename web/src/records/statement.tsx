@@ -12,7 +12,8 @@ import "../texts/en/statement";
 import {formatList, formatNumber} from "../texts/format";
 import {Button, Copyable, Facts, Note, downloadFile} from "../ui/basics";
 import {Field} from "../ui/field";
-import {Sheet, showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
+import {Sheet} from "../widgets/sheet";
 import {DayField, ZoneField, findOffset, nameZone, readDay} from "./days";
 import {type Order, type Summary, requestStatement} from "./statement_request";
 

@@ -13,7 +13,8 @@ import "../texts/en/forms";
 import "../texts/en/transfer";
 import {formatNumber} from "../texts/format";
 import {Button, Note} from "../ui/basics";
-import {Sheet, showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
+import {Sheet} from "../widgets/sheet";
 import {useTask} from "./failure";
 import {readMatches} from "./matches";
 

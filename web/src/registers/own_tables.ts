@@ -15,14 +15,13 @@ import {listOwnLinks} from "../state/own_views";
 import {rights} from "../state/rights";
 import {waitingViews} from "../state/waiting";
 import {t} from "../texts";
-import {findColumn} from "./served_columns";
 import {findPublicTarget, partsOf} from "./served_types";
 
 /** Only actions write its rows, and each row is on the page of the record that begins its key. */
 function isDetail(table: string): boolean {
-  const {key} = describeCollection(table);
+  const {key, columns} = describeCollection(table);
   return (
-    !!findColumn(table, key[0])?.target &&
+    columns.some(({path, target}) => path === key[0] && target) &&
     listViews(table).length === 0 &&
     !functions.value.some(({name}) => describeAction(name)?.collection === table)
   );

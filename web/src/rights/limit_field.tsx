@@ -10,7 +10,7 @@ import type {Column} from "../registers/columns";
 import {findPathEnd} from "../registers/paths";
 import {t} from "../texts";
 import {Button, Note} from "../ui/basics";
-import {closeDialog, showDialog} from "../widgets/sheet";
+import {closeDialog, showDialog} from "../widgets/dialog";
 import {type RoleChoices, followPublicColumn, listConditionalRules} from "./role_choices";
 
 type Props = {

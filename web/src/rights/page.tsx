@@ -13,7 +13,7 @@ import {hasRole, me, members} from "../state/network";
 import {linkTo, navigate, route} from "../state/router";
 import {t} from "../texts";
 import {Button, Empty, Heading, NotFound, Note} from "../ui/basics";
-import {showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
 import {Acceptances} from "./acceptances";
 import {listPeople} from "./people_sheet";
 import {PersonRights} from "./person";

@@ -27,7 +27,8 @@ import {isOfEditor} from "../state/editors";
 import {t} from "../texts";
 import {formatList, labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
-import {Sheet, closeDialog} from "../widgets/sheet";
+import {closeDialog} from "../widgets/dialog";
+import {Sheet} from "../widgets/sheet";
 import {LimitField, OwnConditions, canLimit} from "./limit_field";
 import {Lines} from "./lines";
 import {

@@ -19,7 +19,8 @@ import {textOf} from "../state/descriptions";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
-import {Sheet, closeDialog, showDialog} from "../widgets/sheet";
+import {closeDialog, showDialog} from "../widgets/dialog";
+import {Sheet} from "../widgets/sheet";
 import {Ticks} from "./ticks";
 
 type Step = {from: string; to: string; label: string; roles: string[]; reason: boolean};

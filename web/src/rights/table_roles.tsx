@@ -12,7 +12,7 @@ import {linkTo} from "../state/router";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
 import {Button} from "../ui/basics";
-import {showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
 import {Lines, listLines} from "./lines";
 import {PeopleSheet, listPeople} from "./people_sheet";
 import {showRoleSheet, titleRights} from "./role_sheet";

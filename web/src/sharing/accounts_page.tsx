@@ -16,8 +16,8 @@ import {formatDay, formatTime} from "../texts/format";
 import {showInvisible} from "../texts/names";
 import {NodeText} from "../texts/node_text";
 import {Button, Empty, Facts, Heading, Note} from "../ui/basics";
+import {showDialog} from "../widgets/dialog";
 import {Loaded} from "../widgets/loaded";
-import {showDialog} from "../widgets/sheet";
 import {NewAccountSheet, NewKeySheet} from "./account_sheets";
 import {
   ACCOUNTS_TOPIC,

@@ -12,7 +12,8 @@ import {t} from "../texts";
 import "../texts/en/sharing";
 import {labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
-import {Sheet, closeDialog, showDialog} from "../widgets/sheet";
+import {closeDialog, showDialog} from "../widgets/dialog";
+import {Sheet} from "../widgets/sheet";
 import {linkToPreview} from "../designer/offers/published";
 
 type ColumnsProps = {

@@ -18,8 +18,9 @@ import {formatNumber} from "../texts/format";
 import {showInvisible} from "../texts/names";
 import {NodeText} from "../texts/node_text";
 import {Button, Empty, Facts, Heading, Icon, NotFound, Note} from "../ui/basics";
+import {showDialog} from "../widgets/dialog";
 import {Loaded} from "../widgets/loaded";
-import {Sheet, showDialog} from "../widgets/sheet";
+import {Sheet} from "../widgets/sheet";
 import {RecordBadge, listAdmins} from "../widgets/values";
 import {type Item, type Overview, readOverview} from "./overview";
 

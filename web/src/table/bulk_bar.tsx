@@ -20,7 +20,7 @@ import "../texts/en/retiring";
 import {formatNumber} from "../texts/format";
 import {Button} from "../ui/basics";
 import {Menu} from "../ui/menu";
-import {showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
 import {readGroups} from "./groups";
 import {listTickedOutputs} from "./list_output";
 import {showWork} from "./work_status";

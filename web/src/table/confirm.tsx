@@ -13,7 +13,8 @@ import {t} from "../texts";
 import {formatList} from "../texts/format";
 import {Note} from "../ui/basics";
 import {isComposing} from "../ui/keyboard";
-import {Sheet, showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
+import {Sheet} from "../widgets/sheet";
 
 export type Question = {title: string; functions: LedgerFunction[]; warnings: string[]};
 export type AddReason = (action: Action) => Action;

@@ -2,7 +2,7 @@
 // The focus of the browser follows the cursor of the grid.
 import type {RefObject} from "preact";
 import {useLayoutEffect} from "preact/hooks";
-import {openDialog} from "../widgets/sheet";
+import {openDialog} from "../widgets/dialog";
 import type {Editing} from "./editing";
 import {focusIdleField} from "./input_method";
 import {CONTROLS} from "./keys";

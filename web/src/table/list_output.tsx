@@ -21,7 +21,7 @@ import {language, t} from "../texts";
 import "../texts/en/transfer";
 import {showDirections, writeToday} from "../texts/format";
 import {Button} from "../ui/basics";
-import {showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
 import {listFileColumns} from "./folder/folder_plan";
 import {FolderSheet, useFolderDrop} from "./folder/folder_sheet";
 import {type Group, readGroups, readTotals} from "./groups";

@@ -13,7 +13,8 @@ import {linkToList} from "../state/router";
 import {t} from "../texts";
 import "../texts/en/grid";
 import {Note} from "../ui/basics";
-import {Sheet, showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
+import {Sheet} from "../widgets/sheet";
 import {confirmWrite, warnOfSignOffs} from "./confirm";
 import type {GridWork} from "./work_status";
 

@@ -30,7 +30,7 @@ import {linkToRecord} from "../state/router";
 import {t} from "../texts";
 import "../texts/en/grid";
 import {labelOf} from "../texts/format";
-import {showDialog} from "../widgets/sheet";
+import {showDialog} from "../widgets/dialog";
 import {type AddReason, type Question, warnOfSignOffs} from "./confirm";
 import {type RowEdit, editsOf, isChanged} from "./edits";
 import type {BothForms} from "./plans";

@@ -25,7 +25,7 @@ import {labelOf} from "../texts/format";
 import {Button} from "../ui/basics";
 import {readShortcut} from "../ui/keyboard";
 import {Menu} from "../ui/menu";
-import {openDialog} from "../widgets/sheet";
+import {openDialog} from "../widgets/dialog";
 import {isOffered} from "./bulk_bar";
 import {listGroupings} from "./groups";
 import {isInIdleField} from "./input_method";

@@ -26,7 +26,7 @@ import {walletId} from "../state/session";
 import {t} from "../texts";
 import "../texts/en/grid";
 import {Button} from "../ui/basics";
-import {closeDialog} from "../widgets/sheet";
+import {closeDialog} from "../widgets/dialog";
 import {type BothForms, type Plan, planUpdate, savePlans} from "./plans";
 import {readStepLog} from "./step_log";
 import {type GridWork, showWork} from "./work_status";

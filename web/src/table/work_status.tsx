@@ -6,7 +6,7 @@ import {BulkProgress, Monitor, WaitNote} from "../bulk/progress";
 import {walletId} from "../state/session";
 import {t} from "../texts";
 import {Button} from "../ui/basics";
-import {openDialog} from "../widgets/sheet";
+import {openDialog} from "../widgets/dialog";
 
 export type GridWork = {collection: string; title: string; monitor: Monitor};
 

@@ -1,37 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-import {signal} from "@preact/signals";
-import type {ComponentChildren as Children, VNode} from "preact";
+import type {ComponentChildren as Children} from "preact";
 import {useLayoutEffect, useRef, useState} from "preact/hooks";
 import {describeError} from "../state/errors";
-import {route, useLeaveWarning} from "../state/router";
-import {isInTerminal, walletId} from "../state/session";
+import {useLeaveWarning} from "../state/router";
+import {isInTerminal} from "../state/session";
 import {t} from "../texts";
 import {Button, Note} from "../ui/basics";
-
-/** The dialog above the page. */
-export const openDialog = signal<VNode | null>(null);
-export const showDialog = (dialog: VNode) => void (openDialog.value = dialog);
-export const closeDialog = () => void (openDialog.value = null);
-route.subscribe(closeDialog);
-walletId.subscribe(closeDialog);
-
-type DialogProps =
-  {class: string; label: string; children: Children; onKeyDown?: (event: KeyboardEvent) => void};
-
-/** A modal dialog.  It focuses its first field, and gives the focus back at its end. */
-export function Dialog(props: DialogProps) {
-  const element = useRef<HTMLDialogElement>(null);
-  useLayoutEffect(() => {
-    const dialog = element.current!;
-    dialog.showModal();
-    dialog.querySelector<HTMLElement>("input:not([readonly]), select, textarea")?.focus();
-    return () => dialog.close();
-  }, []);
-  return <dialog ref={element} class={props.class} aria-label={props.label} onCancel={closeDialog}
-    onKeyDown={props.onKeyDown}>
-    {props.children}
-  </dialog>;
-}
+import {Dialog, closeDialog, openDialog} from "./dialog";
 
 type SheetProps = {
   title: string; children: Children;

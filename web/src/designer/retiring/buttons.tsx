@@ -7,7 +7,7 @@ import {me} from "../../state/network";
 import {t} from "../../texts";
 import "../../texts/en/retiring";
 import {Button, Note} from "../../ui/basics";
-import {showDialog} from "../../widgets/sheet";
+import {showDialog} from "../../widgets/dialog";
 import {isClosed, listRegisterTables} from "./tables";
 
 type Props = {tables: string[]; text: string; label?: string};

@@ -28,7 +28,8 @@ import {t} from "../../texts";
 import "../../texts/en/retiring";
 import {formatList} from "../../texts/format";
 import {Button, Note} from "../../ui/basics";
-import {Sheet, showDialog} from "../../widgets/sheet";
+import {showDialog} from "../../widgets/dialog";
+import {Sheet} from "../../widgets/sheet";
 import {Tick} from "../controls";
 import {streamUnerased} from "./unerased";
 

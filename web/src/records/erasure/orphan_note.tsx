@@ -5,7 +5,7 @@ import {useQuery} from "../../state/query";
 import {t} from "../../texts";
 import "../../texts/en/retiring";
 import {Button, Note} from "../../ui/basics";
-import {showDialog} from "../../widgets/sheet";
+import {showDialog} from "../../widgets/dialog";
 import {EraseTickedSheet} from "./erase_ticked";
 import {nameRecords} from "./erasure_summary";
 import type {StoredRecord} from "../offers";

@@ -20,7 +20,8 @@ import {Button, Icon, Loading, Note} from "../../ui/basics";
 import {Field} from "../../ui/field";
 import {Progress} from "../../ui/progress";
 import {Pager} from "../../ui/table";
-import {Sheet, openDialog, showDialog} from "../../widgets/sheet";
+import {openDialog, showDialog} from "../../widgets/dialog";
+import {Sheet} from "../../widgets/sheet";
 import type {ShownList} from "../shown_list";
 import {readDropped, selectFiles} from "./folder_files";
 import {

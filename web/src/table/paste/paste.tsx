@@ -24,7 +24,7 @@ import "../../texts/en/import";
 import "../../texts/en/transfer";
 import {findSign} from "../../texts/locale_spelling";
 import {Progress} from "../../ui/progress";
-import {openDialog, showDialog} from "../../widgets/sheet";
+import {openDialog, showDialog} from "../../widgets/dialog";
 import type {GridRange} from "../shown_list";
 import {checkSize} from "./copy";
 import {PastePlan} from "./paste_plan";

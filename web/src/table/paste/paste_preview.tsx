@@ -16,7 +16,8 @@ import "../../texts/en/transfer";
 import {formatNumber} from "../../texts/format";
 import {Note} from "../../ui/basics";
 import {Progress} from "../../ui/progress";
-import {Sheet, closeDialog} from "../../widgets/sheet";
+import {closeDialog} from "../../widgets/dialog";
+import {Sheet} from "../../widgets/sheet";
 
 type Props = {job: Job; listNotes: () => string[]; onSend: () => Promise<void>};
 

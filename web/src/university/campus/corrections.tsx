@@ -15,7 +15,8 @@ import "../texts/en_pages";
 import {cleanText} from "../../texts/unicode";
 import {Note} from "../../ui/basics";
 import {Field} from "../../ui/field";
-import {Sheet, showDialog} from "../../widgets/sheet";
+import {showDialog} from "../../widgets/dialog";
+import {Sheet} from "../../widgets/sheet";
 import {type Enrolment, type Entry, type Seat, titleOf} from "./data";
 
 /** If a grade arrives that the user has not seen, the contract refuses the cancellation. */

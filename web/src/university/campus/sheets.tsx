@@ -8,7 +8,7 @@ import {linkToRecord, navigate} from "../../state/router";
 import {client} from "../../state/session";
 import {t} from "../../texts";
 import "../texts/en_pages";
-import {showDialog} from "../../widgets/sheet";
+import {showDialog} from "../../widgets/dialog";
 import {CancelSheet, ChangeIdSheet} from "./corrections";
 import {type Entry, KINDS, type Seat, titleOf} from "./data";
 import {type EnrolProps, EnrolSheet} from "./enrol";

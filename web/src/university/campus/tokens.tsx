@@ -14,7 +14,7 @@ import {walletId} from "../../state/session";
 import {t} from "../../texts";
 import "../texts/en_pages";
 import {labelOf} from "../../texts/format";
-import {showDialog} from "../../widgets/sheet";
+import {showDialog} from "../../widgets/dialog";
 import {AddButton, CallButton} from "./parts";
 
 type Token = {owner: string; picture?: unknown};

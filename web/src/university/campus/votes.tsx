@@ -10,11 +10,12 @@ import {members} from "../../state/network";
 import type {PageProps} from "../../state/router";
 import {walletId} from "../../state/session";
 import {t} from "../../texts";
+import {showDialog} from "../../widgets/dialog";
 import {Value} from "../../widgets/untyped_value";
 import "../texts/en_pages";
 import {formatNumber, labelOf} from "../../texts/format";
 import {Meter} from "../../ui/basics";
-import {Sheet, showDialog} from "../../widgets/sheet";
+import {Sheet} from "../../widgets/sheet";
 import {type Poll, addOwnVotes} from "./data";
 import {CallButton} from "./parts";
 
