@@ -60,6 +60,16 @@ test("an admin changes columns in their headings", async ({office, usualRegister
     await keyboard.press("Escape");
   });
 
+  await test.step("a decimal number is offered more decimals", async () => {
+    await chooseInHeading(office, "Fee", "Change the type");
+    await expect(dialog.locator("option")).toHaveText([
+      "Decimal number (as now)",
+      "Decimal number with more decimals",
+      "Decimal number, but not private",
+    ]);
+    await keyboard.press("Escape");
+  });
+
   await test.step("an e-mail column gets only the changes that the node accepts", async () => {
     await office.getByRole("button", {name: "Add a column"}).click();
     await dialog.getByLabel("Name of the column").fill("Contact");

@@ -235,6 +235,7 @@ export function ConversionStart(props: Props): JSX.Element {
     [OWN_TYPE, (column.isPrivate ? words.onlyPublic : words.onlyPrivate)(present)],
     ["number", words.number.name],
   ]);
+  if (column.kind === "decimal") names.set("decimal", words.moreDecimals);
   const options = listOfferedTypes(column).map((type): Option => [
     type,
     names.get(type) ?? nameType(type),

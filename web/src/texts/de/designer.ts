@@ -446,6 +446,7 @@ const texts: DesignerTexts = {
       newType: "Neuer Typ",
       onlyPublic: (type) => `${type}, aber nicht privat`,
       onlyPrivate: (type) => `${type}, aber privat`,
+      moreDecimals: "Dezimalzahl mit mehr Nachkommastellen",
       oldLabel: (label) => `${label.slice(0, 70)} (alt)`,
       isRequired: (label) => `${label.slice(0, 50)} braucht einen Wert`,
       reason: "Der Typ einer Spalte wurde geändert",

@@ -427,6 +427,7 @@ const texts = {
       newType: "New type",
       onlyPublic: (type: string): string => `${type}, but not private`,
       onlyPrivate: (type: string): string => `${type}, but private`,
+      moreDecimals: "Decimal number with more decimals",
       oldLabel: (label: string): string => `${label.slice(0, 70)} (old)`,
       isRequired: (label: string): string => `${label.slice(0, 50)} needs a value`,
       reason: "The type of a column has changed",
