@@ -56,7 +56,7 @@ def test_history_has_the_reason() -> None:
 def test_change_log() -> None:
     page.visit("#change-log")
     for text in ("Days and times are in UTC+05:30.", "maker from Acme to Apex", "customer from Zoë to Zoë Ng",
-                 "the earlier private values of Customer", "Reason: Sold to Yan", FORMULA, "shop Register",
+                 "the earlier private values of Customer", "Reason: Sold to Yan", FORMULA, "Shop Register",
                  "Anna Lindqvist Person"):
         page.see(text, "main")
     page.check_accessibility("change_log")

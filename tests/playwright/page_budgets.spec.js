@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Each main screen says little, and fits a phone and a desktop, in English and in German.
 import {writeFileSync} from "node:fs";
+import {expect} from "@playwright/test";
 import {Tour} from "./budgets.js";
 import {defineButton, saveButton, setUpButtons} from "./button_steps.js";
 import {NO_END, addCertificate, setCertificateSite} from "./certificates.js";
+import {goTo} from "./document_steps.js";
 import {signIn, test} from "./fixtures.js";
 
 const MORE = /^(More|Mehr)$/;
@@ -29,12 +31,20 @@ const listOfficeScreens = (register, table, key) => [
 test.describe(() => {
   test.use({nodeScript: "licence_register.py"});
 
-  test("the usual register, with a button and certificates", async ({office}) => {
+  test("the usual register, with a button and certificates", async ({
+    office,
+    usualRegister: node,
+  }) => {
+    await node.cli("roles", "Ines Duarte", "--give", "reads_fees");
     await addCertificate(office, "Licences", "Licence", ["Holder → Name (private)"], NO_END);
     await setCertificateSite(office, "licences");
     await setUpButtons(office, "licences");
     await defineButton(office, "licences", {name: "Renew", set: {Issued: "EDATE(Issued, 12)"}});
     await saveButton(office);
+    await goTo(office, "change-log");
+    const added = office.getByRole("row", {name: /Renew.*added this record/});
+    await expect(added).toContainText("set name to Renew");
+    await expect(added).not.toContainText("removed");
     await new Tour(office, "usual").visit([
       ...listOfficeScreens("licensing", "holders", "H010"),
       {
@@ -74,7 +84,7 @@ test.describe(() => {
       {name: "new", address: "design"},
       {name: "settings", address: "settings"},
       // These two list a whole page of rows, and are read from the top.
-      {name: "log", address: "change-log/holders", mayBeLong: true},
+      {name: "log", address: "change-log", mayBeLong: true},
       {name: "earlier", address: "as-of/2099-01-01/holders", mayBeLong: true},
       {name: "reads", address: "reads"},
       {name: "approvals", address: "approvals"},

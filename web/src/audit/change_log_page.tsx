@@ -4,7 +4,7 @@ import type {ChangeLogOptions, LoggedChange, Row} from "jotchain/types";
 import type {VNode} from "preact";
 import {useLayoutEffect, useState} from "preact/hooks";
 import {AuthorName} from "../records/author_name";
-import {Reasons, nameActions} from "../records/authorship";
+import {Reasons} from "../records/authorship";
 import {labelColumns} from "../records/column_labels";
 import {nameZone, toZone} from "../records/days";
 import {DifferenceInWords} from "../records/differences";
@@ -32,6 +32,7 @@ import {
   isOfProtocol,
   kindOf,
   listDifferences,
+  nameLoggedActions,
   nameSubject,
   readLog,
   readLogTitles,
@@ -120,7 +121,7 @@ const makeColumns = (log: Shown): TableColumn<LoggedChange>[] => [
     title: t.audit.action,
     cell: ({value}) => (
       <>
-        {nameActions(value)}
+        {nameLoggedActions(value)}
         <Reasons version={value} />
       </>
     ),

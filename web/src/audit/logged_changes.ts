@@ -2,22 +2,26 @@
 // Reads the change log, and says what each of its changes means.
 import {verify} from "jotchain/errors";
 import type {ChangeLogOptions, LoggedChange} from "jotchain/types";
-import {type Difference, findDifferences, isContent} from "../records/differences";
+import {describeRoles, isServerRole} from "../members/roles";
+import {nameActions} from "../records/authorship";
+import {type Difference, findDifferences, isAbsent, isContent} from "../records/differences";
 import {compareVersions} from "../records/history";
 import {listColumns, toCurrentForm} from "../registers/columns";
 import {joinColumns} from "../registers/served_columns";
 import {type Titles, makeTitle, readTitles} from "../registers/titles";
 import {entriesOf, memberOf, textOf} from "../state/descriptions";
-import {nameOrganisation} from "../state/network";
+import {isLoneOffice, nameOrganisation} from "../state/network";
 import {listChangeLog} from "../state/records";
 import {t} from "../texts";
 import "../texts/en/audit";
-import {labelOf} from "../texts/format";
+import {capitalise, describeProtocolAction, labelOf} from "../texts/format";
 
 export const RIGHTS = ["wallets", "roles"],
   CONTRACTS = ["epochs", "functions"];
 /** The node sends hashes in place of these members of the protocol.  Their beginning is enough. */
-const HASHED = new Set(["jwk", "collections", "description", "parts", "source"]);
+const HASHED = new Set(["jwk", "collections", "description", "source"]);
+/** The parts of a contract change only with its source. */
+const UNLISTED = new Set(["token", "height", "parts"]);
 
 export type Log = {changes: LoggedChange[]; hasMore: boolean; offset: number; beginsAt?: number};
 
@@ -87,28 +91,47 @@ export function nameSubject(change: LoggedChange, titles: Titles): [string, stri
       makeTitle(collection, key, toCurrentForm(collection, joinColumns(collection, value)), titles),
     ];
   if (collection === "wallets") return [subjects.wallet, textOf(memberOf(value, "name"))];
-  if (collection === "epochs") return [subjects.contract, name];
+  if (collection === "epochs") return [subjects.contract, labelOf(name)];
   if (collection === "functions") return [subjects.function, name];
   if (key.startsWith("organisation.")) return [subjects.organisation, nameOrganisation(name)];
-  return key === "organisations" ? ["", subjects.organisations] : [subjects.role, name];
+  if (key === "organisations") return ["", subjects.organisations];
+  return [subjects.role, describeRoles([name])];
 }
 
-const shorten = (record: unknown): unknown =>
+export function nameLoggedActions(change: LoggedChange): string {
+  const [first, ...others] = new Set(change.actions?.map(({name}) => name));
+  const done = others.length === 0 && describeProtocolAction(first);
+  return done ? capitalise(done) : nameActions(change);
+}
+
+const shorten = (collection: string, record: unknown): unknown =>
   Object.fromEntries(
     entriesOf(record)
-      .filter(([name]) => name !== "token" && name !== "height")
+      .filter(([name]) => !UNLISTED.has(name) && !(collection === "epochs" && name === "name"))
       .map(([name, value]) => [name, HASHED.has(name) ? `${textOf(value).slice(0, 8)}…` : value]),
   );
+
+const toRoles = (value: unknown): string[] => (Array.isArray(value) ? value.map(textOf) : []);
+
+/** A lone office sees a role of its server only where that role has changed. */
+function describeRoleChange({before, after}: Difference): Partial<Difference> {
+  const [from, to] = [before, after].map(toRoles);
+  const isShown = (role: string): boolean =>
+    !isLoneOffice.value || !isServerRole(role) || from.includes(role) !== to.includes(role);
+  return {before: describeRoles(from.filter(isShown)), after: describeRoles(to.filter(isShown))};
+}
 
 export function listDifferences(change: LoggedChange): Difference[] {
   const {collection, before, after} = change;
   if (isOfProtocol(change))
-    return findDifferences(shorten(before), shorten(after)).map((one) =>
-      Object.assign(one, {
+    return findDifferences(shorten(collection, before), shorten(collection, after)).map((one) =>
+      Object.assign(one, one.name === "roles" && describeRoleChange(one), {
         column: {...one.column, label: t.audit.parts[one.name] ?? one.column.label},
       }),
     );
   if (kindOf(change) === "changed") return compareVersions(collection, before, after);
   const [from, to] = [before, after].map((value) => joinColumns(collection, value));
-  return findDifferences(from, to, listColumns(collection)).filter(isContent);
+  return findDifferences(from, to, listColumns(collection)).filter(
+    (one) => isContent(one) && !(isAbsent(one.before) && isAbsent(one.after)),
+  );
 }

@@ -8,7 +8,7 @@ import {linkTo, linkToRecord} from "../state/router";
 import {client} from "../state/session";
 import {findWords, template} from "../state/template";
 import {t} from "../texts";
-import {formatTime, labelOf} from "../texts/format";
+import {describeProtocolAction, formatTime, labelOf} from "../texts/format";
 import {Avatar} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {Affiliation, Badge, HeightBadge} from "../widgets/values";
@@ -58,9 +58,7 @@ function linkToSubject(transaction: TransactionSummary) {
 function describeCall(action: string) {
   const {verb, collection = ""} = describeAction(action) ?? {};
   if (verb) return t.home.didWith[verb](labelOf(collection));
-  const did: Record<string, string> = {...t.home.did, ...t.staff.did};
-  return Object.hasOwn(did, action) ? did[action]
-    : findWords("did", action) ?? t.home.used(labelOf(action));
+  return describeProtocolAction(action) ?? findWords("did", action) ?? t.home.used(labelOf(action));
 }
 
 /** The node names only the first action of a transaction. */

@@ -21,7 +21,7 @@ import {
 import {template} from "../state/template";
 import {t} from "../texts";
 import "../texts/en/members";
-import {formatList, labelOf} from "../texts/format";
+import {capitalise, formatList, labelOf} from "../texts/format";
 import {describeRights, listDeclaredTables, readTableRights, selectRights} from "./table_rights";
 
 const READS = "reads_";
@@ -130,8 +130,6 @@ export function listReadingRoles() {
     .filter((roles) => !roles.some((role) => used.includes(role)));
   return [...new Set([...used, ...unused.flat()])];
 }
-
-const capitalise = (text: string): string => text[0].toUpperCase() + text.slice(1);
 
 /** Names a few tables or actions, and counts the others. */
 const nameFew = (names: string[]): string =>

@@ -45,7 +45,8 @@ export const isContent = ({name, column, after}: Difference) => !isRevision(colu
   !(!column.scope.isDescribed && isAuthor(name) && typeof after === "string" &&
     wallets.value.has(after));
 
-const isAbsent = (value: unknown) => value === undefined || value === "" || isEmptyList(value);
+export const isAbsent = (value: unknown) =>
+  value === undefined || value === "" || isEmptyList(value);
 
 export const ValueOrEmpty = ({column, value}: {column: Column; value: unknown}) =>
   isAbsent(value) ? <i>{t.records.empty}</i> : <ColumnValue column={column} value={value} isPlain/>;

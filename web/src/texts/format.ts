@@ -22,7 +22,7 @@ const DIRECTIONS = /[\u202a-\u202e\u2066-\u2069]/g;
 export const showDirections = (text: string) => text.replace(DIRECTIONS, escapeCharacter);
 export const withoutDirections = (text: string) => text.replace(DIRECTIONS, "");
 
-const capitalise = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
+export const capitalise = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 /** The labels of the contracts and the template, in the chosen language. */
 export const givenLabels = signal(new Map<string, string>());
 export const inWords = (name: string) => Object.hasOwn(t.labels, name) ? t.labels[name]
@@ -30,6 +30,11 @@ export const inWords = (name: string) => Object.hasOwn(t.labels, name) ? t.label
 /** The label for the name of a function, collection or member: "Room bookings". */
 export const labelOf = (name: string) => givenLabels.value.get(name) ?? inWords(name);
 export const labelOfView = (name: string) => givenLabels.value.get(`view:${name}`) ?? name;
+/** Continues a sentence that begins with a person.  Is undefined for the action of a register. */
+export function describeProtocolAction(action: string): string | undefined {
+  const did: Record<string, string> = {...t.home.did, ...t.staff.did};
+  return Object.hasOwn(did, action) ? did[action] : undefined;
+}
 export const asSentence = (text: string) => capitalise(text).replace(/[^.!?]$/, "$&.");
 
 /** Returns the day as YYYY-MM-DD.  The offset counts minutes east of UTC. */
