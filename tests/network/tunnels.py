@@ -7,7 +7,7 @@ import subprocess
 
 from netns.nodes import HostedNode
 
-from harness import course, wait_for
+from harness import course, wait_for, wait_for_same_head
 from histories import WRITER, wait_for_status
 from netns.caddy_hosts import INTERNET, add_host_name, start_behind_caddy
 from netns.namespaces import Host, Router
@@ -35,7 +35,7 @@ code = wait_for("the refusal", lambda: office.event("not_admitted"))["code"]
 assert code in office.cli("status", code=1)
 wait_for("the request", lambda: code in founder.cli("admit"))
 founder.cli("admit", code, "--role", "registrar")
-office.wait_until_ready()
+wait_for_same_head([founder, office.wait_until_ready()])  # It begins without the blocks that have the functions.
 office.cli("submit", "--final", course(1))
 wait_for("the way", lambda: list_ways(founder).get("office") == "https")
 wait_for("the addresses", lambda: (office.peers(), founder.peers()) == ({"https://founder.test"},
