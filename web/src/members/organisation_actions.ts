@@ -7,7 +7,7 @@ import type {ContractChange} from "jotchain/types";
 import {ContractWords} from "../registers/contract_words";
 import {findContract} from "../state/descriptions";
 import {findOrganisation} from "../state/network";
-import {parseContractToken} from "../state/proposed";
+import {parseContractToken, requestWholeContract} from "../state/proposed";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
 import {showInvisible} from "../texts/names";
@@ -26,9 +26,10 @@ export type OrganisationAction =
   | {action: "organisation.appoint"; organisation: string; token: string};
 
 /** Lists all tables unless the page has an earlier version with which it can compare them. */
-function describeTables(proposed: Register): Line[] {
+async function describeTables(proposed: Register): Promise<Line[]> {
   const present = findContract(proposed.name);
-  const before = present && present.version < proposed.version ? present : undefined;
+  const before =
+    present && present.version < proposed.version ? await requestWholeContract(present) : undefined;
   const words = new ContractWords([present, proposed]);
   const labels = listChangedTables(before, proposed).map((name) => words.table(name));
   // The actions that a developer has written can change without their tables.
@@ -58,7 +59,7 @@ export async function describeContract(
     proposed,
     sentences,
     isVerified: verified,
-    lines: describeTables(proposed),
+    lines: await describeTables(proposed),
     effects: [isRegister ? t.plain.effect : t.contracts.registerEffect],
     sourceKeys,
     code: {lines: account?.changed_code ?? [], isCut: account?.more_changed_code ?? false},

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Asks the node to parse a version of a contract that is not registered.
+// Gets the two versions of a contract that the review of a change compares.
 import {readToken} from "jotchain";
 import type {Register} from "jotchain/api";
 import {language} from "../texts";
@@ -7,17 +7,27 @@ import {client} from "./session";
 
 const KEPT_MAX = 64;
 
-/** By language and token.  The list of open changes is read again after each block. */
+/** By language and version.  The list of open changes is read again after each block. */
 const kept = new Map<string, Register>();
 
-/** `contract` is the payload of a contract token. */
-const parseContract = (contract: object, signal?: AbortSignal): Promise<Register> =>
-  client.request("/v1/registers", {body: {contract, language: language.value}, signal});
-
-export async function parseContractToken(token: string): Promise<Register> {
-  const key = `${language.value} ${token}`;
-  const parsed = kept.get(key) ?? (await parseContract(readToken(token, "contract+jwt").payload));
+async function keep(version: string, request: () => Promise<Register>): Promise<Register> {
+  const key = `${language.value} ${version}`;
+  const parsed = kept.get(key) ?? (await request());
   if (kept.size >= KEPT_MAX) kept.clear();
   kept.set(key, parsed);
   return parsed;
 }
+
+export const parseContractToken = (token: string): Promise<Register> =>
+  keep(token, () => {
+    const contract = readToken(token, "contract+jwt").payload;
+    return client.request("/v1/registers", {body: {contract, language: language.value}});
+  });
+
+/** The registers that the page has loaded lack the schemas of their tables. */
+export const requestWholeContract = ({name, height}: Register): Promise<Register> =>
+  keep(`${name} ${height}`, () =>
+    client.request(`/v1/registers/${encodeURIComponent(name)}`, {
+      query: {language: language.value},
+    }),
+  );
