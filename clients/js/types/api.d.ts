@@ -2396,7 +2396,7 @@ export interface components {
             title?: string;
             description?: string;
         };
-        /** @description How the type of a column can change. */
+        /** @description How the type of a column can change. It is missing if the type cannot change. */
         RegisterChanges: {
             /** @description Those that it can get. `number` is a number of the office, and a decimal can only get more decimals. */
             kinds: string[];
