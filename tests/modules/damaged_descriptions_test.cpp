@@ -95,13 +95,16 @@ TEST(DamagedDescriptions, open_and_publish_no_more_than_in_release_0_6_0) {
         const auto parsed = registers::parse_register(contract);
         const auto grants = list_grants(*parsed);
         const auto& allowed = released.at(released.contains(number) ? number : 0);
-        if (number == 0) EXPECT_EQ(grants, allowed);
+        if (number == 0) {
+            EXPECT_EQ(grants, allowed);
+        }
         EXPECT_TRUE(std::ranges::includes(allowed, grants))
             << "case " << number << ": " << testing::PrintToString(grants) << '\n'
             << base::write_json(contract);
         // Writing takes longer than parsing.  This step meets each kind of damage in turn.
-        if (number % 7 == 0)
+        if (number % 7 == 0) {
             EXPECT_NE(registers::write_register(*parsed, "de").find("tables"), nullptr);
+        }
         ++number;
     });
     EXPECT_GT(number, released.rbegin()->first);

@@ -105,7 +105,7 @@ TEST(Conversion, accepts_exactly_the_changes_that_the_node_lists) {
             try {
                 edit_source(
                     source,
-                    {{{"tools", ConvertColumn{.column = "a", .type = type, .old_label = "Old"}}}});
+                    {{{"tools", ConvertColumn{.column = "a", .old_label = "Old", .type = type}}}});
                 return true;
             } catch (const tables::ImportError&) {
                 return false;

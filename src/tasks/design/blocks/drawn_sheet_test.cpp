@@ -58,7 +58,9 @@ TEST(DrawnSheets, publish_only_their_own_numbers_and_do_not_refer_to_each_other)
             for (const auto& column : sheet.columns) {
                 const auto& member = column.member;
                 if (column.is_left_out) continue;
-                if (member.label.contains("€")) EXPECT_NE(member.kind, Kind::integer);
+                if (member.label.contains("€")) {
+                    EXPECT_NE(member.kind, Kind::integer);
+                }
                 // Few names are drawn, so one sheet can have only those of the other.
                 if (member.is_private || member.label == "Member") continue;
                 EXPECT_THAT(member.label, testing::AnyOf("Card", "No."));
@@ -97,7 +99,9 @@ TEST(DrawnSheets, gain_no_record_and_lose_none_without_a_note) {
         }
         EXPECT_EQ(std::ranges::any_of(found.questions, &tables::Question::is_open),
                   !drawn.has_header);
-        if (drawn.has_header) EXPECT_EQ(found.header_row, drawn.header_row);
+        if (drawn.has_header) {
+            EXPECT_EQ(found.header_row, drawn.header_row);
+        }
         EXPECT_THAT(found.row_numbers, testing::IsSubsetOf(drawn.records));
         for (auto index = drawn.last_column() + 1; index < found.columns.size(); ++index)
             EXPECT_EQ(found.columns[index].filled, 0U);
