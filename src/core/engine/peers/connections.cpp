@@ -254,7 +254,7 @@ std::vector<wire::PeerId> Connections::push_targets(const base::BlockId& head) c
 void Connections::describe(View& view) {
     base::Height of_members;
     base::Height of_strangers;
-    constexpr std::int64_t kDepartureSeconds = 300;
+    static constexpr std::int64_t kDepartureSeconds = 300;
     std::erase_if(departures_, [this](const auto& one) {
         return now_.seconds - one.second.seconds > kDepartureSeconds;
     });

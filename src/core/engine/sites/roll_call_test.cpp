@@ -16,9 +16,9 @@ struct RollCallTest : testing::Test {
     static constexpr wire::PeerId kOther{2};
     TestNetwork net;
     base::Time now{chain::kStart + 100};
-    std::optional<Engine> engine{std::in_place,
-                                 Options{.site = SiteIdentity{net.key("founder").id(), "0.8.0"}},
-                                 net.chain->genesis()};
+    std::optional<Engine> engine{
+        std::in_place, Options{.miner = {}, .site = SiteIdentity{net.key("founder").id(), "0.8.0"}},
+        net.chain->genesis()};
     std::shared_ptr<const View> view;
     std::vector<SiteNote> own_notes;
     std::map<wire::PeerId, std::vector<std::string>> sent;  // the tokens
@@ -88,7 +88,7 @@ TEST_F(RollCallTest, signs_only_after_a_change_and_at_most_every_ten_seconds) {
 TEST_F(RollCallTest, a_witness_whose_last_vote_is_above_the_chain_reports_that_it_waits) {
     const auto report = [&](const VoteMemory& last_vote) {
         const auto key = net.key("founder").id();
-        Options options{.site = SiteIdentity{key, "0.8.0"}};
+        Options options{.miner = {}, .site = SiteIdentity{key, "0.8.0"}};
         options.witnesses.push_back({key, last_vote});
         engine.emplace(std::move(options), net.chain->genesis());
         start();
