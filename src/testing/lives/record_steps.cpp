@@ -480,7 +480,10 @@ void add_district_records(const Step& step) {
         create_record(own, record, false, values);
         auto act = draw_act(own, record);
         act.reason = model.make_unique_number();
-        change_as(own, act, {{"district", last}, {"person", model.make_unique_number()}});
+        Values changes{{"person", model.make_unique_number()}};
+        // The client leaves out a repeated value, which the model would take for a new one.
+        if (last != values.at("district")) changes["district"] = last;
+        change_as(own, act, changes);
     }
 }
 

@@ -101,7 +101,8 @@ void check_changing_total(const World& world, const Column& column) {
     if (const auto& sum = list.totals.at(column.name).sum; parse_cents(sum) != cents)
         throw BrokenPromise{"a total differs from the export during a change of type",
                             fmt::format("{} is {}, and not {} cents", column.name, sum, cents)};
-    check_total(model, list, column);
+    // The model of the second world has the values of the first.
+    if (!product.has_disguise()) check_total(model, list, column);
 }
 
 void check_workbook_choices(const Model& model, const Statement& statement) {
