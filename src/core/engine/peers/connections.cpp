@@ -13,6 +13,12 @@ namespace engine {
 using base::Fault;
 using base::Refusal;
 
+namespace {
+
+constexpr std::int64_t kDepartureSeconds = 300;  // how long the view lists a peer that has left
+
+}  // namespace
+
 Connections::Connections(const Context& context, Sync& sync, Relay& relay, const Files& files,
                          std::optional<base::KeyId> wallet_key)
     : Handler{context},
@@ -254,7 +260,6 @@ std::vector<wire::PeerId> Connections::push_targets(const base::BlockId& head) c
 void Connections::describe(View& view) {
     base::Height of_members;
     base::Height of_strangers;
-    static constexpr std::int64_t kDepartureSeconds = 300;
     std::erase_if(departures_, [this](const auto& one) {
         return now_.seconds - one.second.seconds > kDepartureSeconds;
     });
