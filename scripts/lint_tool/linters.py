@@ -55,8 +55,8 @@ def _check_project(settings: Path, paths: list[str]) -> str:
     project.write_text(json.dumps({
         "extends": str(settings), "include": [], "files": [str(ROOT / path) for path in paths],
         "compilerOptions": {"checkJs": True, "noEmit": True, "emitDeclarationOnly": False,
-                            "typeRoots": [str(PACKAGES / "@types")]}}))
-    output = _run_node(PACKAGES / "typescript/bin/tsc", "--pretty", "false", "--project", project)
+                            "rootDir": str(ROOT), "typeRoots": [str(PACKAGES / "@types")]}}))
+    output = _run_node(PACKAGES / "typescript-7/bin/tsc", "--pretty", "false", "--project", project)
     # tsc also reports on the files that these import.
     older = tuple(f"{path}(" for path in read_list(OLDER_FILES))
     return keep_findings(output, r"(?:.+\(\d+,\d+\): )?error TS", lambda finding: not finding.startswith(older))

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import {fileURLToPath} from "node:url";
 import {defineConfig} from "@playwright/test";
-import "../../web/test/older_node.js";
 
 // The limit only ends a test that has failed, so it is long enough for a busy machine.
 const WAIT_MS = 1000 * Number(process.env.PAGE_WAIT_SECONDS ?? 300);

@@ -28,8 +28,7 @@ def start_page(sources=TESTS.parent):
     page = (sources / "web/verify.html").read_text()
     file = FOLDER / f"verify_page_{sources.name}.cjs"
     (script,) = re.findall(r"<script>(.*?)</script>", page, re.S)
-    # Node.js 18 has WebCrypto only in a module.
-    file.write_text('globalThis.crypto ??= require("crypto").webcrypto;\n' + script + RUN)
+    file.write_text(script + RUN)
     return subprocess.Popen(["node", file], env=ENV, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 
 

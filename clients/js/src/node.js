@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // The entry for Node.js.  It adds pinned certificates and files, which a browser does not allow.
-import {webcrypto} from "node:crypto";
 import {once} from "node:events";
 import {request} from "node:http";
 import {isIP} from "node:net";
@@ -11,7 +10,6 @@ import {CertificateError, InputError} from "./errors.js";
 
 export * from "./index.js";
 
-globalThis.crypto ??= /** @type {Crypto} */ (webcrypto);  // Node.js 18 lacks this variable.
 attemptDefaults.store = attemptFiles;
 
 /** @param {string} fingerprint */

@@ -1,16 +1,16 @@
+import type { Client } from "./client.js";
+import type { Action } from "./types.js";
 /**
  * Pads decimals, and lets a generated update take a record as it was read.
  * @param {Client} client @param {Action[]} actions
  */
-export function adaptArguments(client: Client, actions: Action[]): Promise<Action[]>;
+export declare function adaptArguments(client: Client, actions: Action[]): Promise<Action[]>;
 /**
  * Returns the body of a request for a dry run.
  * @param {Client} client @param {string} wallet @param {Action[]} actions @param {boolean} [each]
  */
-export function writeDryRun(client: Client, wallet: string, actions: Action[], each?: boolean | undefined): Promise<{
+export declare function writeDryRun(client: Client, wallet: string, actions: Action[], each?: boolean): Promise<{
     wallet: string;
     each: boolean | undefined;
     actions: Action[];
 }>;
-import type { Client } from "./client.js";
-import type { Action } from "./types.js";

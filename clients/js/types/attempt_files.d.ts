@@ -1,3 +1,3 @@
-/** @type {AttemptStore} */
-export const attemptFiles: AttemptStore;
 import type { AttemptStore } from "./types.js";
+/** @type {AttemptStore} */
+export declare const attemptFiles: AttemptStore;

@@ -1,14 +1,20 @@
+import type { Client } from "./client.js";
+import type { Accepted, Action, AttemptStore, SubmitOptions, TokenSigner } from "./types.js";
+export type Attempt = {
+    id: string;
+    seq: number;
+    exp: number;
+    proposed: boolean;
+};
 /** The entry for Node.js sets this. @type {{store?: AttemptStore}} */
-export const attemptDefaults: {
+export declare const attemptDefaults: {
     store?: AttemptStore;
 };
 /** Several programs can use a key at the same time.  Only a hash of the actions is stored. */
-export class AttemptLog {
-    /**
-     * @param {Client} client @param {TokenSigner} wallet @param {Action[]} actions
-     * @param {SubmitOptions} options
-     */
-    static open(client: Client, wallet: TokenSigner, actions: Action[], options: SubmitOptions): Promise<AttemptLog>;
+export declare class AttemptLog {
+    #private;
+    /** The ids of attempts that can never apply. */
+    excluded: Set<any>;
     /**
      * @param {Client} client @param {TokenSigner} wallet
      * @param {{store: AttemptStore, name: string, actions: string}} files
@@ -18,26 +24,16 @@ export class AttemptLog {
         name: string;
         actions: string;
     });
-    /** The ids of attempts that can never apply. */
-    excluded: Set<any>;
+    /**
+     * @param {Client} client @param {TokenSigner} wallet @param {Action[]} actions
+     * @param {SubmitOptions} options
+     */
+    static open(client: Client, wallet: TokenSigner, actions: Action[], options: SubmitOptions): Promise<AttemptLog>;
     /**
      * Returns the attempt that the node has accepted, or else a number that is safe for a new one.
      * @param {number} deadline @param {AbortSignal} [signal] @returns {Promise<Accepted | number>}
      */
-    review(deadline: number, signal?: AbortSignal | undefined): Promise<Accepted | number>;
+    review(deadline: number, signal?: AbortSignal): Promise<Accepted | number>;
     /** Returns false if another program has added one since `review`. @param {Attempt} attempt */
     add(attempt: Attempt): Promise<boolean>;
-    #private;
 }
-export type Attempt = {
-    id: string;
-    seq: number;
-    exp: number;
-    proposed: boolean;
-};
-import type { AttemptStore } from "./types.js";
-import type { Accepted } from "./types.js";
-import type { Client } from "./client.js";
-import type { TokenSigner } from "./types.js";
-import type { Action } from "./types.js";
-import type { SubmitOptions } from "./types.js";

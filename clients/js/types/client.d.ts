@@ -1,11 +1,14 @@
+import type * as T from "./types.js";
+import { Transport } from "./transport.js";
 /** The API of one node.  In an open network, anyone can read public values without signing in. */
-export class Client {
-    /** @param {string} url @param {T.ClientOptions} options */
-    constructor(url: string, options?: T.ClientOptions);
-    /** Becomes true when the node has said that only members can read its network. */
-    isClosed: boolean;
+export declare class Client {
+    #private;
     /** Sends requests without the access token. @readonly */
     readonly transport: Transport;
+    /** Becomes true when the node has said that only members can read its network. */
+    isClosed: boolean;
+    /** @param {string} url @param {T.ClientOptions} options */
+    constructor(url: string, options?: T.ClientOptions);
     get login(): T.Login | null;
     get signer(): T.Signer | null;
     /** Replaces the current session. @param {T.Signer} signer @returns {Promise<T.Login>} */
@@ -42,26 +45,26 @@ export class Client {
         staff: T.Staff[];
     }>;
     /** @param {string} [wallet] @returns {Promise<T.Attention>} */
-    attention(wallet?: string | undefined): Promise<T.Attention>;
+    attention(wallet?: string): Promise<T.Attention>;
     /**
      * Counts the records that wait for the wallet that is signed in.
      * @param {string} [today] The reader's date. @returns {Promise<T.WaitingView[]>}
      */
-    waitingViews(today?: string | undefined): Promise<T.WaitingView[]>;
+    waitingViews(today?: string): Promise<T.WaitingView[]>;
     /**
      * Returns the value of a record, or undefined if it does not exist.
      * @template [V=T.Json]
      * @param {string} collection @param {string} key @param {T.RecordOptions} options
      * @returns {Promise<V | undefined>}
      */
-    record<V = import("../types/api.js").Json>(collection: string, key: string, { private: isPrivate, signal, current }?: T.RecordOptions): Promise<V | undefined>;
+    record<V = T.Json>(collection: string, key: string, { private: isPrivate, signal, current }?: T.RecordOptions): Promise<V | undefined>;
     /**
      * Returns one page.  It can be short or empty although `next` leads to more records.
      * @template [V=T.Json]
      * @param {string} collection @param {T.ListOptions} options
      * @returns {Promise<T.Page & {records: T.Row<V>[], total?: number}>}
      */
-    list<V = import("../types/api.js").Json>(collection: string, { private: isPrivate, signal, where, ...rest }?: T.ListOptions): Promise<T.Page & {
+    list<V = T.Json>(collection: string, { private: isPrivate, signal, where, ...rest }?: T.ListOptions): Promise<T.Page & {
         records: T.Row<V>[];
         total?: number;
     }>;
@@ -72,7 +75,7 @@ export class Client {
      * @param {string} collection @param {T.ListOptions} options
      * @returns {AsyncGenerator<T.Row<V>>}
      */
-    records<V = import("../types/api.js").Json>(collection: string, options?: T.ListOptions): AsyncGenerator<T.Row<V>>;
+    records<V = T.Json>(collection: string, options?: T.ListOptions): AsyncGenerator<T.Row<V>>;
     /**
      * Returns the keys of all matches, in the order of their bytes.  It ignores the options that
      * choose an order or a page.
@@ -91,7 +94,7 @@ export class Client {
      * @param {string} collection @param {string} key @param {T.HistoryOptions} options
      * @returns {Promise<T.Page & {versions: T.Version<V>[]}>}
      */
-    history<V = import("../types/api.js").Json>(collection: string, key: string, { private: isPrivate, signal, ...query }?: T.HistoryOptions): Promise<T.Page & {
+    history<V = T.Json>(collection: string, key: string, { private: isPrivate, signal, ...query }?: T.HistoryOptions): Promise<T.Page & {
         versions: T.Version<V>[];
     }>;
     /**
@@ -138,7 +141,4 @@ export class Client {
     submitAndFollow(actions: T.Action | T.Action[], options?: T.SubmitOptions & T.FollowOptions): Promise<T.Transaction & {
         proposed?: true;
     }>;
-    #private;
 }
-import { Transport } from "./transport.js";
-import type * as T from "./types.js";

@@ -1,6 +1,9 @@
-export class CollectionDescription {
-    /** @param {string} name @param {any[]} bodies all covered ones of `epochs`, in order */
-    constructor(name?: string, bodies?: any[]);
+import type { TableRow, Total } from "./statement_types.js";
+export declare class CollectionDescription {
+    #private;
+    /** The description itself. */
+    entry: any;
+    defaults: Map<string, any>;
     /** The record of the contract, which also has the labels. @type {any} */
     contract: any;
     /** Each record that has described the collection, the oldest first. @type {any[]} */
@@ -17,9 +20,8 @@ export class CollectionDescription {
     }>;
     /** Those of the running numbers, the newest first. @type {string[]} */
     patterns: string[];
-    /** The description itself. */
-    entry: any;
-    defaults: Map<string, any>;
+    /** @param {string} name @param {any[]} bodies all covered ones of `epochs`, in order */
+    constructor(name?: string, bodies?: any[]);
     /** Returns the members under their current names, also removed ones. @param {unknown} record */
     rename(record: unknown): Map<string, any>;
     /** @param {unknown} record */
@@ -40,7 +42,4 @@ export class CollectionDescription {
     namesOrganisation(record: unknown, organisation: string | undefined): boolean;
     /** @param {TableRow[]} rows @returns {Record<string, Total>} */
     addUpColumns(rows: TableRow[]): Record<string, Total>;
-    #private;
 }
-import type { TableRow } from "./statement_types.js";
-import type { Total } from "./statement_types.js";

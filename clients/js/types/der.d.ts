@@ -1,10 +1,10 @@
-export const DAMAGED: "A time stamp or a certificate is damaged.";
-export class Der {
+export declare const DAMAGED = "A time stamp or a certificate is damaged.";
+export declare class Der {
+    tag: number;
+    bytes: Uint8Array<ArrayBuffer>;
+    content: Uint8Array<ArrayBuffer>;
     /** Reads the value at the beginning of the bytes. @param {Uint8Array} bytes */
     constructor(bytes: Uint8Array);
-    tag: number;
-    bytes: Uint8Array;
-    content: Uint8Array;
     get items(): Der[];
     /** The content in hexadecimal, in which object identifiers and names are compared. */
     get hex(): string;

@@ -1,4 +1,39 @@
-export class Fates {
+import type { PrivateValue } from "./private_value.js";
+import type { Change } from "./statement_types.js";
+export type Life = {
+    /**
+     * that had it last
+     */
+    member?: string;
+    /**
+     * a height
+     */
+    since?: number;
+    /**
+     * the id of a transaction
+     */
+    gainedIn?: string;
+    lostIn?: string;
+    expiry?: number;
+    erasure?: Change;
+    /**
+     * Its period is longer than the one at its loss.
+     */
+    outlastsMove?: boolean;
+};
+export type History = {
+    /**
+     * by digest
+     */
+    held: Map<string, Life>;
+    /**
+     * by member, which a reason lacks
+     */
+    kept: Map<string | undefined, Life[]>;
+    lastTransaction?: string;
+};
+export declare class Fates {
+    #private;
     /** @param {{height: number, seconds: number}[]} periods of all descriptions, the oldest first */
     constructor(periods: {
         height: number;
@@ -16,42 +51,4 @@ export class Fates {
         missing: "erased" | "expired" | "withheld";
         erasure?: Change;
     };
-    #private;
 }
-/**
- * A reason, or a value for as long as one record has it without a break.
- */
-export type Life = {
-    /**
-     * that had it last
-     */
-    member?: string | undefined;
-    /**
-     * a height
-     */
-    since?: number | undefined;
-    /**
-     * the id of a transaction
-     */
-    gainedIn?: string | undefined;
-    lostIn?: string | undefined;
-    expiry?: number | undefined;
-    erasure?: Change | undefined;
-    /**
-     * Its period is longer than the one at its loss.
-     */
-    outlastsMove?: boolean | undefined;
-};
-export type History = {
-    /**
-     * by digest
-     */
-    held: Map<string, Life>;
-    /**
-     * by member, which a reason lacks
-     */
-    kept: Map<string | undefined, Life[]>;
-    lastTransaction?: string | undefined;
-};
-import type { Change } from "./statement_types.js";
-import type { PrivateValue } from "./private_value.js";

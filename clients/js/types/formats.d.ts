@@ -2,12 +2,12 @@
  * Returns the reason if the text does not have the format.  The node checks unknown formats.
  * @param {string} format @param {string} text @returns {string | undefined}
  */
-export function findFormatMismatch(format: string, text: string): string | undefined;
+export declare function findFormatMismatch(format: string, text: string): string | undefined;
 /**
  * Returns the least and the greatest value, if the schema is that of a decimal with a range.
  * @param {{format?: string, description?: string}} schema @returns {string[] | undefined}
  */
-export function readDecimalRange({ format, description }: {
+export declare function readDecimalRange({ format, description }: {
     format?: string;
     description?: string;
 }): string[] | undefined;
@@ -16,7 +16,7 @@ export function readDecimalRange({ format, description }: {
  * @param {{format?: string, description?: string}} schema @param {string} text
  * @returns {string | undefined}
  */
-export function findRangeMismatch(schema: {
+export declare function findRangeMismatch(schema: {
     format?: string;
     description?: string;
 }, text: string): string | undefined;

@@ -1,9 +1,9 @@
-/** Returns nothing for any other function. @param {Client} client @param {LedgerFunction} called */
-export function findGeneratedUpdate(client: Client, called: LedgerFunction): Promise<GeneratedUpdate | undefined>;
+import type { Client } from "./client.js";
+import type { Contract, LedgerFunction, Schema } from "./types.js";
+export type Members = Record<string, any>;
 /** @typedef {Record<string, any>} Members */
-export class GeneratedUpdate {
-    /** @param {string} collection @param {Members} contract @param {Schema} params */
-    constructor(collection: string, contract: Members, params: Schema);
+export declare class GeneratedUpdate {
+    #private;
     collection: string;
     /**
      * The description of the collection.
@@ -20,6 +20,8 @@ export class GeneratedUpdate {
     };
     /** The members that the action takes. */
     members: Map<string, Schema>;
+    /** @param {string} collection @param {Members} contract @param {Schema} params */
+    constructor(collection: string, contract: Members, params: Schema);
     /** @param {Members} record */
     makeKey(record: Members): Promise<string>;
     /**
@@ -36,11 +38,11 @@ export class GeneratedUpdate {
      * @param {Client} client @param {Members} record @returns {Promise<Members>}
      */
     stripRecord(client: Client, record: Members): Promise<Members>;
-    #private;
 }
-export function requestContractsOf(client: Client, collection: string): Promise<Contract[]>;
-export type Members = Record<string, any>;
-import type { Client } from "./client.js";
-import type { LedgerFunction } from "./types.js";
-import type { Schema } from "./types.js";
-import type { Contract } from "./types.js";
+/**
+ * Returns the contracts that may describe a collection.  A node of release 0.6.0 answers with all.
+ * @param {Client} client @param {string} collection @returns {Promise<Contract[]>}
+ */
+export declare const requestContractsOf: (client: Client, collection: string) => Promise<Contract[]>;
+/** Returns nothing for any other function. @param {Client} client @param {LedgerFunction} called */
+export declare function findGeneratedUpdate(client: Client, called: LedgerFunction): Promise<GeneratedUpdate | undefined>;

@@ -5,5 +5,10 @@
  * @param {import("./types.js").Transaction} transaction
  * @returns {"waiting" | "saved" | "final" | "refused" | "lost"}
  */
-export function decideOutcome({ status, shared, final, receipt }: import("./types.js").Transaction): "waiting" | "saved" | "final" | "refused" | "lost";
-export function listCreatedKeys({ receipt }: Pick<import("./types.js").Transaction, "receipt">): string[];
+export declare function decideOutcome({ status, shared, final, receipt }: import("./types.js").Transaction): "waiting" | "saved" | "final" | "refused" | "lost";
+/**
+ * Returns the keys of the records that generated actions have created, such as running numbers.
+ * They can still change until the transaction is final.
+ * @param {Pick<import("./types.js").Transaction, "receipt">} transaction @returns {string[]}
+ */
+export declare const listCreatedKeys: ({ receipt }: Pick<import("./types.js").Transaction, "receipt">) => string[];

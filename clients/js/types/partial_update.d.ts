@@ -1,9 +1,18 @@
+import type { Client } from "./client.js";
+import type { Members } from "./generated_update.js";
+import type { Action, FollowOptions, SubmitOptions } from "./types.js";
+export type Column = {
+    name: string;
+    presence: string;
+    replaces: string;
+    successor: string;
+};
 /**
  * Returns the action that `updateRecord` submits.
  * @param {Client} client @param {string} collection @param {string} key @param {Members} changes
  * @param {{reason?: string}} options @returns {Promise<Action>}
  */
-export function prepareUpdate(client: Client, collection: string, key: string, changes: Members, { reason }?: {
+export declare function prepareUpdate(client: Client, collection: string, key: string, changes: Members, { reason }?: {
     reason?: string;
 }): Promise<Action>;
 /**
@@ -12,13 +21,21 @@ export function prepareUpdate(client: Client, collection: string, key: string, c
  * @param {Client} client @param {string} collection @param {string} key @param {Members} changes
  * @param {{reason?: string} & Omit<SubmitOptions, "idempotencyKey"> & FollowOptions} options
  */
-export function updateRecord(client: Client, collection: string, key: string, changes: Members, options?: {
+export declare function updateRecord(client: Client, collection: string, key: string, changes: Members, options?: {
     reason?: string;
 } & Omit<SubmitOptions, "idempotencyKey"> & FollowOptions): Promise<Pick<{
-    status: "pending";
+    status: "lost";
     id: import("../types/api.js").components["schemas"]["Hash"];
     final: boolean;
-    token: import("../types/api.js").components["schemas"]["Token"];
+    token?: import("../types/api.js").components["schemas"]["Token"];
+    wallet: import("../types/api.js").components["schemas"]["Thumbprint"];
+    seq: number;
+    since: import("../types/api.js").components["schemas"]["Time"];
+    reason: string;
+    rule?: string;
+    name?: import("../types/api.js").components["schemas"]["ErrorCode"];
+    was_in_block?: import("../types/api.js").components["schemas"]["Height"];
+    sent_again?: import("../types/api.js").components["schemas"]["Hash"];
     files?: import("../types/api.js").components["schemas"]["FileCopies"];
     private?: import("../types/api.js").components["schemas"]["PrivateCopies"];
 } | {
@@ -37,21 +54,13 @@ export function updateRecord(client: Client, collection: string, key: string, ch
     files?: import("../types/api.js").components["schemas"]["FileCopies"];
     private?: import("../types/api.js").components["schemas"]["PrivateCopies"];
 } | {
-    status: "lost";
+    status: "pending";
     id: import("../types/api.js").components["schemas"]["Hash"];
     final: boolean;
-    token?: import("../types/api.js").components["schemas"]["Token"];
-    wallet: import("../types/api.js").components["schemas"]["Thumbprint"];
-    seq: number;
-    since: import("../types/api.js").components["schemas"]["Time"];
-    reason: string;
-    rule?: string;
-    name?: import("../types/api.js").components["schemas"]["ErrorCode"];
-    was_in_block?: import("../types/api.js").components["schemas"]["Height"];
-    sent_again?: import("../types/api.js").components["schemas"]["Hash"];
+    token: import("../types/api.js").components["schemas"]["Token"];
     files?: import("../types/api.js").components["schemas"]["FileCopies"];
     private?: import("../types/api.js").components["schemas"]["PrivateCopies"];
-}, "status" | "id" | "final"> & Partial<Omit<{
+}, "final" | "id" | "status"> & Partial<Omit<{
     status: "in_block";
     organisation?: string;
     held?: import("../types/api.js").components["schemas"]["SignedByNode"];
@@ -88,14 +97,3 @@ export function updateRecord(client: Client, collection: string, key: string, ch
 } & {
     proposed?: true;
 }>;
-export type Column = {
-    name: string;
-    presence: string;
-    replaces: string;
-    successor: string;
-};
-import type { Client } from "./client.js";
-import type { Members } from "./generated_update.js";
-import type { Action } from "./types.js";
-import type { SubmitOptions } from "./types.js";
-import type { FollowOptions } from "./types.js";

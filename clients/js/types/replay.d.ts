@@ -1,11 +1,9 @@
+import type { CollectionDescription } from "./collection_description.js";
+import type { Change, Entry, Label, Scope, Table } from "./statement_types.js";
 /** @param {unknown} value @param {(hash: string, size: unknown) => void} visit */
-export function visitFiles(value: unknown, visit: (hash: string, size: unknown) => void): void;
-export class Replay {
-    /**
-     * @param {Scope} scope
-     * @param {CollectionDescription} description
-     */
-    constructor(scope: Scope, description: CollectionDescription);
+export declare function visitFiles(value: unknown, visit: (hash: string, size: unknown) => void): void;
+export declare class Replay {
+    #private;
     /** @type {Change[]} */
     changes: Change[];
     /** The erasures that are foreign or not covered. @type {Change[]} */
@@ -14,6 +12,11 @@ export class Replay {
     /** The number of an entry, or 0. */
     lastReplayed: number;
     undisclosedInChanges: number;
+    /**
+     * @param {Scope} scope
+     * @param {CollectionDescription} description
+     */
+    constructor(scope: Scope, description: CollectionDescription);
     /** @param {Label} label */
     isForeign({ before, after }: Label): boolean;
     /** Whether the body is shown or withheld as it must be. @param {Entry} entry */
@@ -28,11 +31,4 @@ export class Replay {
      * @returns {Pick<Table, "rows" | "totals" | "named" | "gaps" | "fates" | "privateValues">}
      */
     finish(now: number): Pick<Table, "rows" | "totals" | "named" | "gaps" | "fates" | "privateValues">;
-    #private;
 }
-import type { Change } from "./statement_types.js";
-import type { Label } from "./statement_types.js";
-import type { Entry } from "./statement_types.js";
-import type { Table } from "./statement_types.js";
-import type { Scope } from "./statement_types.js";
-import type { CollectionDescription } from "./collection_description.js";

@@ -1,10 +1,13 @@
+import type { Attempt } from "./attempts.js";
+import type { Client } from "./client.js";
+import type { TokenSigner, Transaction } from "./types.js";
+/**
+ * Returns nothing if the node does not know the transaction, or cannot search for it.
+ * @param {Client} client @param {string} name @returns {Promise<Transaction | undefined>}
+ */
+export declare const findKnown: (client: Client, name: string) => Promise<Transaction | undefined>;
 /**
  * Returns another transaction that this key has signed with the number of the attempt.
  * @param {Client} client @param {TokenSigner} wallet @param {Attempt} attempt
  */
-export function findRival(client: Client, wallet: TokenSigner, { id, seq }: Attempt): Promise<Transaction | undefined>;
-export function findKnown(client: Client, name: string): Promise<Transaction | undefined>;
-import type { Client } from "./client.js";
-import type { TokenSigner } from "./types.js";
-import type { Attempt } from "./attempts.js";
-import type { Transaction } from "./types.js";
+export declare function findRival(client: Client, wallet: TokenSigner, { id, seq }: Attempt): Promise<Transaction | undefined>;

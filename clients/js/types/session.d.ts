@@ -1,15 +1,18 @@
+import type { Client } from "./client.js";
+import type { Login, RequestOptions, Signer } from "./types.js";
 /**
  * Keeps an access token valid, until `end` is called or the node revokes the token.  It also renews
  * the token without requests, because a session with a command ends when the token expires.
  */
-export class Session {
+export declare class Session {
+    #private;
+    signer: Signer;
+    /** @type {Login | null} */
+    login: Login | null;
     /**
      * @param {Client} client @param {Signer} signer @param {(login: Login | null) => void} onLogin
      */
     constructor(client: Client, signer: Signer, onLogin: (login: Login | null) => void);
-    /** @type {Login | null} */
-    login: Login | null;
-    signer: Signer;
     /** Renews the token after half of its lifetime. */
     validLogin(): Promise<Login>;
     /** @param {string} path @param {RequestOptions} options @returns {Promise<any>} */
@@ -19,9 +22,4 @@ export class Session {
     /** @param {unknown} [cause] */
     end(cause?: unknown): void;
     throwIfEnded(): void;
-    #private;
 }
-import type { Login } from "./types.js";
-import type { Signer } from "./types.js";
-import type { RequestOptions } from "./types.js";
-import type { Client } from "./client.js";

@@ -2,9 +2,10 @@
  * @param {unknown} entry the description of a collection, which can be any JSON
  * @returns {{name: string, meaning: string, locks: boolean}[]}
  */
-export function listSignOffs(entry: unknown): {
+export declare function listSignOffs(entry: unknown): {
     name: string;
     meaning: string;
     locks: boolean;
 }[];
-export function isSignedMember(entry: unknown, name: string): boolean;
+/** Whether a sign-off covers this member. @param {unknown} entry @param {string} name */
+export declare const isSignedMember: (entry: unknown, name: string) => boolean;

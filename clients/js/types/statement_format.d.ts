@@ -1,5 +1,9 @@
+import type { Scope } from "./statement_types.js";
+import type { ZipPart } from "./zip.js";
+/** @param {ZipPart[]} parts */
+export declare const sumSizes: (parts: ZipPart[]) => number;
 /** Checks the names and sizes of the parts, and reads only statement.json. @param {Blob} file */
-export function openStatement(file: Blob): Promise<{
+export declare function openStatement(file: Blob): Promise<{
     scope: Scope;
     trails: Map<string, ZipPart>;
     proof: ZipPart;
@@ -7,6 +11,3 @@ export function openStatement(file: Blob): Promise<{
     workbook: ZipPart | undefined;
     files: Map<string, ZipPart>;
 }>;
-export function sumSizes(parts: ZipPart[]): number;
-import type { Scope } from "./statement_types.js";
-import type { ZipPart } from "./zip.js";

@@ -1,8 +1,13 @@
+import type { Client } from "./client.js";
+import type { Accepted, Action, CertificateRequest, Login, Signer, SubmitOptions } from "./types.js";
 /**
  * Asks `jotchain login --browser` to sign, which shows each transaction and certificate to its user.
  * @implements {Signer}
  */
-export class TerminalSigner implements Signer {
+export declare class TerminalSigner implements Signer {
+    #private;
+    hasKey: boolean;
+    asksUser: boolean;
     /**
      * `code` is the end of the link ORIGIN/#login/CODE.  A page that is loaded again continues its
      * session with `token`, its last access token.
@@ -12,8 +17,6 @@ export class TerminalSigner implements Signer {
         code?: string;
         token?: string;
     });
-    hasKey: boolean;
-    asksUser: boolean;
     /** @param {Client} client @returns {Promise<Login>} */
     logIn({ transport }: Client): Promise<Login>;
     /**
@@ -32,12 +35,4 @@ export class TerminalSigner implements Signer {
     }>;
     /** @param {string} typ @returns {Promise<string>} */
     signToken(typ: string): Promise<string>;
-    #private;
 }
-import type { Signer } from "./types.js";
-import type { Client } from "./client.js";
-import type { Login } from "./types.js";
-import type { Action } from "./types.js";
-import type { SubmitOptions } from "./types.js";
-import type { Accepted } from "./types.js";
-import type { CertificateRequest } from "./types.js";

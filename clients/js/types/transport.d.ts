@@ -1,15 +1,19 @@
+import type { ClientOptions, RequestOptions } from "./types.js";
+/** A URL removes the parts "." and "..", even if they are encoded. @param {string} part */
+export declare const fitsInPath: (part: string) => boolean;
 /** Returns the path of an endpoint.  A part can contain slashes. @param {string[]} parts */
-export function apiPath(...parts: string[]): string;
+export declare function apiPath(...parts: string[]): string;
+/** The source of a large contract would be most of the answer. @param {string} name */
+export declare const functionPath: (name: string) => string;
 /** @param {string} text */
-export function parseAnswer(text: string): any;
-export function fitsInPath(part: string): boolean;
-export function functionPath(name: string): string;
+export declare function parseAnswer(text: string): any;
 /** Sends requests to one origin.  It follows no redirects, so credentials stay there. */
-export class Transport {
-    /** @param {string} url @param {ClientOptions} options */
-    constructor(url: string, options: ClientOptions);
+export declare class Transport {
+    #private;
     /** @readonly */
     readonly origin: string;
+    /** @param {string} url @param {ClientOptions} options */
+    constructor(url: string, options: ClientOptions);
     /**
      * Returns the document.  Repeats the request while the node is busy.
      * @param {string} path @param {RequestOptions} options
@@ -20,7 +24,4 @@ export class Transport {
      * @param {string} path @param {RequestOptions} options
      */
     stream(path: string, options: RequestOptions): AsyncGenerator<string, void, unknown>;
-    #private;
 }
-import type { RequestOptions } from "./types.js";
-import type { ClientOptions } from "./types.js";

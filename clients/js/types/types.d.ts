@@ -393,19 +393,19 @@ export type Attention = Pick<Api.Attention, "height"> & {
 };
 export type LedgerEvent = {
     position: string;
-} & ({
+} & (({
     type: "block";
-} & Api.BlockEvent | {
+} & Api.BlockEvent) | ({
     type: "final";
-} & Api.BlockReference | {
+} & Api.BlockReference) | ({
     type: "record";
-} & Api.RecordEvent | {
+} & Api.RecordEvent) | ({
     type: "transaction";
-} & Api.TransactionEvent | {
+} & Api.TransactionEvent) | ({
     type: "status";
-} & Api.StatusSummary | {
+} & Api.StatusSummary) | ({
     type: "reorg";
-} & Api.ReorgEvent | {
+} & Api.ReorgEvent) | {
     type: "reset" | "attention";
 });
 export type ConnectionState = "connecting" | "open" | "reconnecting" | "closed";

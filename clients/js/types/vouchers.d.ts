@@ -6,7 +6,7 @@
  * @param {{authorities?: string | Uint8Array, policy?: string | Uint8Array}} trust certificates in
  *   PEM, and a tlog-policy.  Do not take them from the person who gave you the proof.
  */
-export function checkVouchers(text: string | Uint8Array, { authorities, policy }?: {
+export declare function checkVouchers(text: string | Uint8Array, { authorities, policy }?: {
     authorities?: string | Uint8Array;
     policy?: string | Uint8Array;
 }): Promise<{
@@ -23,3 +23,5 @@ export type Stamp = Statement & {
     trusted: boolean;
     unchecked?: boolean;
 };
+/** @typedef {{time: number, by: string}} Statement */
+/** @typedef {Statement & {trusted: boolean, unchecked?: boolean}} Stamp */

@@ -1,14 +1,18 @@
+import type { Client } from "./client.js";
+import type { Action, Invitation, Login, PublicKey, Signer, SubmitOptions } from "./types.js";
+import type { TokenSigner, UnsignedTransaction } from "./types.js";
 /**
  * A key that can sign, but that no script can read.  `openWallet` and `createWallet` return one.
  * @implements {Signer} @implements {TokenSigner}
  */
-export class Wallet implements Signer, TokenSigner {
-    /** @param {CryptoKey} key @param {PublicKey} jwk @param {string} keyId */
-    constructor(key: CryptoKey, jwk: PublicKey, keyId: string);
-    hasKey: boolean;
+export declare class Wallet implements Signer, TokenSigner {
+    #private;
     jwk: PublicKey;
     /** The thumbprint.  It is also the id of the wallet, unless it has replaced another key. */
     keyId: string;
+    hasKey: boolean;
+    /** @param {CryptoKey} key @param {PublicKey} jwk @param {string} keyId */
+    constructor(key: CryptoKey, jwk: PublicKey, keyId: string);
     /** Returns the RS256 signature, for tokens with other headers. @param {string} input */
     signText(input: string): Promise<string>;
     /** @param {string} typ @param {object} payload */
@@ -33,14 +37,4 @@ export class Wallet implements Signer, TokenSigner {
     logIn({ transport }: Client): Promise<Login>;
     /** @param {Client} client @param {Action[]} actions @param {SubmitOptions} options */
     submit(client: Client, actions: Action[], options?: SubmitOptions): Promise<import("./types.js").Accepted>;
-    #private;
 }
-import type { Signer } from "./types.js";
-import type { TokenSigner } from "./types.js";
-import type { PublicKey } from "./types.js";
-import type { Client } from "./client.js";
-import type { UnsignedTransaction } from "./types.js";
-import type { Invitation } from "./types.js";
-import type { Login } from "./types.js";
-import type { Action } from "./types.js";
-import type { SubmitOptions } from "./types.js";

@@ -1,18 +1,18 @@
+import { Wallet } from "./wallet.js";
+export declare const WALLET_BYTES_MAX = 65536;
 /** Returns a wallet for a private key that is not encrypted. @param {JsonWebKey} privateKey */
-export function importWallet(privateKey: JsonWebKey): Promise<Wallet>;
+export declare function importWallet(privateKey: JsonWebKey): Promise<Wallet>;
 /** @param {string | Uint8Array} saved the content of a wallet file @param {string} passphrase */
-export function openWallet(saved: string | Uint8Array, passphrase: string): Promise<Wallet>;
+export declare function openWallet(saved: string | Uint8Array, passphrase: string): Promise<Wallet>;
 /** Returns the content of a file with the same key and another passphrase.
  * @param {string | Uint8Array} saved @param {string} passphrase @param {string} newPassphrase */
-export function copyWalletFile(saved: string | Uint8Array, passphrase: string, newPassphrase: string): Promise<string>;
+export declare function copyWalletFile(saved: string | Uint8Array, passphrase: string, newPassphrase: string): Promise<string>;
 /** Returns a new wallet and the content of its file, which is the only copy of the key.
  * Every network accepts the default size.  `key_bits_max` of `client.welcome()` has the largest.
  * @param {string} passphrase @param {{bits?: number}} [options] */
-export function createWallet(passphrase: string, { bits }?: {
+export declare function createWallet(passphrase: string, { bits }?: {
     bits?: number;
-} | undefined): Promise<{
+}): Promise<{
     wallet: Wallet;
     file: string;
 }>;
-export const WALLET_BYTES_MAX: 65536;
-import { Wallet } from "./wallet.js";

@@ -1,10 +1,10 @@
+import { Der } from "./der.js";
 /** By object identifier. @type {Record<string, string | undefined>} */
-export const HASHES: Record<string, string | undefined>;
-export class UnsupportedError extends Error {
+export declare const HASHES: Record<string, string | undefined>;
+export declare class UnsupportedError extends Error {
 }
-export class Certificate {
-    /** @param {Der} der */
-    constructor(der: Der);
+export declare class Certificate {
+    #private;
     der: Der;
     serial: Der;
     issuer: Der;
@@ -15,6 +15,8 @@ export class Certificate {
         isCritical: boolean;
         value: Der;
     }>;
+    /** @param {Der} der */
+    constructor(der: Der);
     get name(): string;
     /** @param {Der} id the issuer and the serial number, or the identifier of the key */
     isNamedBy(id: Der): boolean;
@@ -25,13 +27,11 @@ export class Certificate {
      * @param {Uint8Array} data @param {Der} algorithm @param {Uint8Array} signature
      * @param {string} [hash] for an algorithm that names none
      */
-    hasSigned(data: Uint8Array, algorithm: Der, signature: Uint8Array, hash?: string | undefined): Promise<boolean>;
+    hasSigned(data: Uint8Array, algorithm: Der, signature: Uint8Array, hash?: string): Promise<boolean>;
     /**
      * The verifier may trust a root, an intermediate certificate, or this one.
      * @param {Certificate[]} trusted @param {Certificate[]} others @param {number} time
      * @returns {Promise<boolean>}
      */
     leadsTo(trusted: Certificate[], others: Certificate[], time: number, between?: number): Promise<boolean>;
-    #private;
 }
-import { Der } from "./der.js";

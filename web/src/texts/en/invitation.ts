@@ -88,7 +88,8 @@ const texts = {
     steps: {
       start: (names: string) =>
         `Wait for ${names}. A miner or witness must run with --mine, and be connected.`,
-      invite: (_: string) => "Invite an organisation that runs a node. The network needs three.",
+      invite: (_names: string) =>
+        "Invite an organisation that runs a node. The network needs three.",
       promote: (names: string) => `Let ${names} share the work of the first node.`,
       connect: (names: string) =>
         `Other nodes reach each other only through ${names}. Let the operator of a further node ` +
@@ -97,19 +98,19 @@ const texts = {
         `Allow the organisation of ${names} to read the private values, ` +
         "so that its node can keep them.",
       read: (names: string) => `Let ${names} read and keep the private values.`,
-      backup: (_: string) =>
+      backup: (_names: string) =>
         "Back up this node. Other nodes keep your organisation’s private " +
         "values encrypted, and only its key opens them.",
-      files: (_: string) =>
+      files: (_names: string) =>
         "Let another node keep the files. Its operator sets --keep-files all, " +
         "and a --file-quota that is large enough.",
       admins: (names: string) =>
         `Have three admins${names && `, for example with ${names}`}. ` +
         "Proposals then need two, and one lost wallet does no harm.",
-      manager: (_: string) =>
+      manager: (_names: string) =>
         "Make a colleague a second manager. If the only manager loses the wallet, nobody can " +
         "change your staff until the admins have appointed another.",
-      alone: (_: string) =>
+      alone: (_names: string) =>
         "Start this node without --alone. If it is cut off, it mines blocks " +
         "that the others replace.",
     },

@@ -124,7 +124,7 @@ const texts = {
       askAdmins: (admins: string): string =>
         `Nobody gets them until the admins grant them: ${admins}.`,
       titles: {
-        node: (_: string): string => "Let this node manage the staff",
+        node: (_name: string): string => "Let this node manage the staff",
         add: (name: string): string => `Let ${name} in`,
         roles: (name: string): string => `Change the roles of ${name}`,
         restore: (name: string): string => `Reinstate ${name}`,
