@@ -1,7 +1,9 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(jotchain VERSION 0.8.0 LANGUAGES CXX)  # scripts/version.py copies the number
 set(CMAKE_CXX_STANDARD 23)
+set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # there are none, and the scan would prevent unity builds
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_CXX_FLAGS_RELEASE "-O1 -DNDEBUG")  # see HOT in cmake/modules.cmake
 set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O1 -g1 -DNDEBUG")  # line numbers only
@@ -21,27 +23,19 @@ endif()
 
 add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wconversion -ffile-prefix-map=${CMAKE_SOURCE_DIR}=.)
 add_compile_options(-ffile-prefix-map=../..=.)  # ccache passes relative paths, which must give the same __FILE__
-# A new warning of a compiler that Debian 12 and 13 do not use must not end the build of a user.
-if("${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU 1[24]|Clang 19)[.]")
+# A new warning of another compiler must not end the build of a user.
+if("${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU 16|Clang 22)[.]")
     add_compile_options(-Werror)
 endif()
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    # If `read` throws in `Outer{{text, 1}, read()}`, g++ 12 to 16 destroy the copy of `text` twice.
-    message(WARNING "g++ miscompiles some braced lists. For real data, build jotchain with clang 19 or later.")
-    # The -Wno options switch off false alarms of g++ 12's optimiser inside libstdc++.
-    add_compile_options(-fpch-preprocess -Wno-restrict -Wno-free-nonheap-object -Wno-array-bounds
-        -Wno-stringop-overflow -Wno-stringop-overread -Wno-maybe-uninitialized)
-    if(CMAKE_CXX_COMPILER_VERSION VERSION_LESS 14.2)  # tests/modules/compiler_keeps_stores.cpp shows the fault
-        add_compile_options(-fno-tree-dse)
-    endif()
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")  # tests/modules/compiler_destroys_once.cpp shows the fault
+    message(WARNING "g++ miscompiles some braced lists. For real data, build jotchain with clang 22 or later.")
+    add_compile_options(-fpch-preprocess)
     if(CMAKE_UNITY_BUILD)  # g++ takes the sources that a unity file includes for headers
         add_compile_options(-Wno-subobject-linkage)
         add_compile_options(--param=ggc-min-heapsize=900000)  # KiB; collecting garbage earlier takes a tenth of the time
     endif()
 else()  # Boost 1.74 asks clang for coroutines by the name that they had before C++20
     add_compile_definitions(BOOST_ASIO_HAS_CO_AWAIT BOOST_ASIO_HAS_STD_COROUTINE)
-    # std::stable_sort of libstdc++ 12 calls a function that libstdc++ itself deprecates.
-    add_compile_options(-Wno-deprecated-declarations)
 endif()
 if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=thread")  # tsan does not support fences, and g++ warns of them
     add_compile_definitions(BOOST_ASIO_DISABLE_FENCED_BLOCK)
@@ -79,6 +73,7 @@ if(JOT_TESTS)
     enable_testing()
 endif()
 
+include(cmake/standard_library.cmake)
 include(cmake/hardening.cmake)
 include(cmake/modules.cmake)
 include(cmake/libtorrent.cmake)

@@ -1,6 +1,6 @@
 # cmake -DOUTPUT=FILE -P write_commit.cmake: writes a C++ file with the commit of the sources, for `jotchain --version`.
 # The file is touched only when the commit has changed.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 get_filename_component(root ${CMAKE_CURRENT_LIST_DIR} DIRECTORY)
 set(commit "$Format:%H$")  # git archive replaces this text; see .gitattributes
 if(EXISTS ${root}/.git)  # otherwise git would report a repository that contains the sources

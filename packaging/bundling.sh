@@ -3,12 +3,20 @@
 # The program, the image and the archive take files of this machine's packages along.  These functions find and describe
 # those packages.
 
-# list_libraries PROGRAM…: prints the path of the loader, and of each library that the programs load.
+# list_libraries PROGRAM…: prints the path of the loader, and of each library that the programs load.  The loader's cache
+# could name libraries that are not Debian's.
 list_libraries() {
-    local listing
-    listing=$(env -u LD_LIBRARY_PATH -u LD_PRELOAD ldd "$@") || return
-    if grep 'not found' <<<"$listing" >&2; then return 3; fi
-    grep -o '/[^ ]* (' <<<"$listing" | tr -d ' (' | sort -u
+    local program listing
+    listing=$(for program; do
+        env -u LD_LIBRARY_PATH -u LD_PRELOAD /usr/bin/ld.so --inhibit-cache --list "$program" || exit 3
+    done) || return
+    # The loader names itself by the path with which it was started.
+    sed -n 's| => /usr/bin/ld.so (| (|; s|^[^/]*\(/.*\) (0x.*|\1|p' <<<"$listing" | sort -u
+}
+
+# list_debian_libraries PROGRAM…: leaves out the libraries that a program brings along.
+list_debian_libraries() {
+    list_libraries "$@" | grep -E '^(/usr)?/lib(64)?/'
 }
 
 # list_owners FILE…: prints the package of each file, in their order.  Fails if one belongs to none.
@@ -85,6 +93,19 @@ describe_package() {
     read -r version architecture source source_version <<<"$fields"
     describe_source "$1" "$source" "$source_version" "/usr/share/doc/$2/copyright" "$2" \
         "binary=$2_${version}_$architecture&distro=$(name_system)"
+}
+
+# name_gcc LIBRARY: prints the build of GCC that has made this library, such as "(GCC) 16.2.0".
+name_gcc() {
+    readelf --string-dump=.comment "$1" | sed -n 's/.* GCC: //p' | sed -n 1p
+}
+
+# describe_standard_library PART LIBRARY: prints the entry for the libstdc++ of cmake/standard_library.cmake.
+describe_standard_library() {
+    local version
+    version=$(name_gcc "$2" | awk '{print $NF}')
+    print_entry "$1" libstdc++ "$version" "GPL-3+ with the GCC Runtime Library Exception" "pkg:generic/gcc@$version"
+    echo "Sources: https://ftp.gnu.org/gnu/gcc/gcc-$version/"
 }
 
 # name_system: prints a name such as debian-12.

@@ -2,6 +2,7 @@
 include(GNUInstallDirs)
 set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)  # scripts/package builds only the installed targets
 install(TARGETS jotchain RUNTIME DESTINATION bin)
+install(FILES ${standard_library} DESTINATION lib/jotchain)
 install(FILES packaging/jotchain.rules.yml packaging/jotchain.dashboard.json DESTINATION share/jotchain)
 install(DIRECTORY contracts examples DESTINATION share/jotchain PATTERN *.gas EXCLUDE PATTERN README.md EXCLUDE)
 install(FILES packaging/copyright DESTINATION share/doc/jotchain)

@@ -37,8 +37,11 @@ jot_test(released_sources_test SOURCES modules/released_sources_test.cpp modules
     USES api workbench)
 jot_test(damaged_descriptions_test SOURCES modules/damaged_descriptions_test.cpp USES api LINKS fmt::fmt)
 
-add_executable(compiler_keeps_stores modules/compiler_keeps_stores.cpp)  # optimised as the program is
-jot_check(compiler_keeps_stores compiler_keeps_stores)
+add_executable(compiler_destroys_once modules/compiler_destroys_once.cpp)  # optimised as the program is
+jot_check(compiler_destroys_once compiler_destroys_once)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")  # so that we notice when g++ is corrected
+    set_property(TEST compiler_destroys_once PROPERTY WILL_FAIL ON)
+endif()
 
 # Test vectors: the committed files are what the program computes, and a second client agrees with them.
 file(GLOB vector_sources CONFIGURE_DEPENDS vectors/generator/*.cpp)

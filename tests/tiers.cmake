@@ -7,7 +7,7 @@
 set(first_tier three_peers import_export backup_files page_shows client_python_vectors notary_vectors)
 
 # These run in the second tier again, because they show that the compiler of the release gives the same results.
-set(both_tiers vectors compiler_keeps_stores)
+set(both_tiers vectors compiler_destroys_once)
 
 # CI runs one share for each commit.  These tests are slow, and rarely break.  A test of a threat, of an earlier
 # release, or of a standard in docs/AUDITING.md cannot be here.  The first two shares have fewer tests, because their
@@ -75,8 +75,8 @@ endforeach()
 # The programs that each tier needs
 if(JOT_JOIN_MODULES)
     add_custom_target(first_tier)
-    add_dependencies(first_tier jotchain unit_tests jotchain_vectors jotchain_history_writer compiler_keeps_stores)
+    add_dependencies(first_tier jotchain unit_tests jotchain_vectors jotchain_history_writer compiler_destroys_once)
 endif()
 add_custom_target(second_tier)
 add_dependencies(second_tier jotchain jotchain-sim jotchain_vectors jotchain_seeding_peer jotchain_history_writer
-    compiler_keeps_stores random_lives finality_replay)
+    compiler_destroys_once random_lives finality_replay)

@@ -99,7 +99,7 @@ function listDependencies(entries, ownPurl) {
   const findParent = (entry) => isProgram(entry) ? ownPurl : programs.get(entry["Part of"]) ?? ownPurl;
   return [ownPurl, ...programs.values()].map((ref) => ({
     ref,
-    dependsOn: entries.filter((entry) => findParent(entry) === ref).map(({Purl}) => Purl),
+    dependsOn: [...new Set(entries.filter((entry) => findParent(entry) === ref).map(({Purl}) => Purl))],
   }));
 }
 
@@ -112,7 +112,7 @@ function deriveSerialNumber(content) {
 const [version, ...ownFiles] = process.argv.slice(2);
 const paragraphs = (await text(process.stdin)).split("\n\n");
 const allEntries = paragraphs.filter((paragraph) => paragraph.startsWith("Name:")).map(parseEntry);
-// Caddy and restic can contain the same module.
+// Caddy and restic can contain the same module, and both lists of the archive have libstdc++.
 const entriesByPurl = new Map(allEntries.map((entry) => [entry.Purl, entry]));
 const seconds = process.env.SOURCE_DATE_EPOCH;
 const purl = `pkg:generic/jotchain@${version}`;

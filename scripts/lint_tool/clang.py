@@ -32,7 +32,7 @@ def find_flags(paths: list[str]) -> list[str]:
         if path not in commands:
             path = max((len(os.path.commonprefix([source, path])), source) for source in commands)[1]
         words = shlex.split(commands[path].replace("-isystem ", "-isystem"))
-        flags += (word for word in words if re.match("-(D|I|isystem|std=)", word))
+        flags += (word for word in words if re.match("-(D|I|isystem|std=|-gcc-install-dir=)", word))
     return list(dict.fromkeys(flags))
 
 

@@ -7,7 +7,7 @@ import subprocess
 from .clang import check_each, find_flags, run_unless_passed
 from .files import ROOT
 
-PROGRAM = "/usr/bin/clang++-19"
+PROGRAM = "/usr/bin/clang++-22"
 COMMITTED_FILES = 24  # Each takes several seconds.
 
 

@@ -16,8 +16,3 @@ jot_source_properties(wallet/pkcs11.cpp INCLUDE_DIRECTORIES "${p11kit_INCLUDE_DI
 # functions, and the linker would mix them.
 jot_find_library(http_library http)
 target_compile_options(${http_library} PRIVATE ${asio_macros})
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    # Boost frees the frames of its coroutines with the operator delete that belongs to their new.  If
-    # g++ 12 inlines only one of them, it no longer sees the pair.
-    jot_source_properties(http/http_server.cpp COMPILE_OPTIONS -Wno-mismatched-new-delete)
-endif()

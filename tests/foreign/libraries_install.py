@@ -22,7 +22,7 @@ URL = f"git+file://{repository}"
 outer, inner = (json.loads((folder / "package.json").read_text()) for folder in (repository, CLIENTS / "js"))
 assert all(outer[member] == inner[member] for member in ("name", "version", "license", "engines"))
 os.chdir(FOLDER)
-(repository / "CMakeLists.txt").write_text(f"""cmake_minimum_required(VERSION 3.25)
+(repository / "CMakeLists.txt").write_text(f"""cmake_minimum_required(VERSION 4.4)
 project(clients NONE)
 include("{TESTS.parent}/packaging/clients.cmake")
 include("{TESTS.parent}/packaging/documents.cmake")

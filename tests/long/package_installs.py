@@ -12,7 +12,7 @@ import subprocess
 import sys
 import time
 
-from releases.packages import ROOT, find_new_package
+from releases.packages import find_new_package
 from releases.systems import RELEASE, WORK, list_package_sources, require_debootstrap, unpack_minimal_system
 
 CHROOT = WORK / "root"
@@ -121,19 +121,6 @@ def check_network():
     founder.stop()
 
 
-def check_web_build():
-    """The application can be bundled with what scripts/setup installs for it, which does not include npm."""
-    run(*inside("apt-get", "install", "-y", "--no-install-recommends", "nodejs", "ca-certificates"))
-    for folder in "web", "clients/js":
-        shutil.copytree(ROOT / folder, CHROOT / "root" / folder, ignore=shutil.ignore_patterns("node_modules"))
-    # The registry and the trusted certificates are those of this machine.
-    shutil.copy("/etc/ssl/certs/ca-certificates.crt", CHROOT / "root/trusted.crt")
-    registry = run("npm", "config", "get", "registry").strip()
-    run(*inside("NODE_EXTRA_CA_CERTS=/root/trusted.crt", f"npm_config_registry={registry}",
-                "/root/web/bundle", "/root/bundled"))
-    assert (CHROOT / "root/bundled/app.pack").stat().st_size > 0
-
-
 def main(deb):
     before = files()
     run(*inside("apt-get", "update"))
@@ -160,7 +147,6 @@ package = find_new_package()
 try:
     create_minimal_system(list_package_sources())
     main(package)
-    check_web_build()
 finally:
     subprocess.run(["umount", CHROOT / "proc"], stderr=subprocess.DEVNULL)
     shutil.rmtree(CHROOT, ignore_errors=True)

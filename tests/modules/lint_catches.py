@@ -53,8 +53,8 @@ def lint(*arguments, status):
 def copy_linters():
     """Returns the paths of the copies."""
     paths = [".clang-tidy", ".gitignore", ".oxlintrc.json", "CMakePresets.json", "mypy.ini", "ruff.toml",
-             "clients/js/package.json", "clients/js/tsconfig.json", "scripts/lint", "scripts/setup", "web/install",
-             "web/package-lock.json", "web/tsconfig.json",
+             "clients/js/package.json", "clients/js/tsconfig.json", "cmake/clang_with_gcc.cmake", "scripts/lint",
+             "scripts/setup", "web/install", "web/package-lock.json", "web/tsconfig.json",
              *(str(path.relative_to(ROOT)) for path in (ROOT / "scripts/lint_tool").iterdir() if path.is_file())]
     for path in paths:
         write(path, "")
@@ -62,7 +62,7 @@ def copy_linters():
     for folder in "web", "scripts/lint_tool":
         subprocess.run([ROOT / "web/install", ROOT / folder], check=True)
         (COPY / folder / "node_modules").symlink_to(ROOT / folder / "node_modules")
-    write("CMakeLists.txt", "cmake_minimum_required(VERSION 3.25)\nproject(sample CXX)\n"
+    write("CMakeLists.txt", "cmake_minimum_required(VERSION 4.4)\nproject(sample CXX)\n"
           "set(CMAKE_EXPORT_COMPILE_COMMANDS ON)\nadd_library(sample src/null.cpp src/user.cpp)\n")
     return paths
 

@@ -119,7 +119,16 @@ def test_libtorrent_is_the_pinned_one_and_not_that_of_the_system(unpacked: Path)
 
 def test_clang_has_built_the_program(package: Path) -> None:
     tools = (package / "usr/share/doc/jotchain/BUILT_WITH.txt").read_text()
-    assert re.search(r"^clang-19 ", tools, re.M) and not re.search(r"^g\+\+", tools, re.M)
+    assert re.search(r"^clang-22 ", tools, re.M) and not re.search(r"^g\+\+", tools, re.M)
+
+
+def test_program_loads_the_standard_library_that_it_brings(package: Path) -> None:
+    loaded = re.search(r"libstdc[+][+][.]so[.]6 => (.*) [(]", run("ldd", package / "usr/bin/jotchain"))[1]
+    assert Path(loaded).resolve() == package / "usr/lib/jotchain/libstdc++.so.6"
+
+
+def test_standard_library_has_the_version_of_gcc(unpacked: Path) -> None:
+    assert find_component(read_sbom(unpacked), "libstdc++")["version"] == run("g++", "-dumpfullversion").strip()
 
 
 def test_each_part_of_the_archive_belongs_to_its_program(archive: Path) -> None:

@@ -22,8 +22,7 @@ struct Refusal {
 constexpr Fault fault_of(Fault fault) { return fault; }
 inline Fault fault_of(const Refusal& refusal) { return refusal.fault; }
 
-/// Like std::expected, but the compiler warns if a result is ignored, and `return Fault::x` works.
-/// (The std::expected of g++ 12 is not [[nodiscard]] and lacks and_then and transform.)
+/// Like std::expected, but `return Fault::x` works.
 template <class T, class E = Fault>
 class [[nodiscard]] Result : public std::expected<T, E> {
   public:

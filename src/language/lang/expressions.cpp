@@ -354,8 +354,8 @@ Type ExpressionChecker::member_type(const Expr& expr) {
         report(expr.position, base.name + " has no members",
                expr.text == "length" ? "len(x) returns the length"
                : is_ref(base)        ? "a `ref` is only a key; write " +
-                                    quoted(base.limits->target + "[KEY]." + expr.text)
-                              : "");
+                                           quoted(base.limits->target + "[KEY]." + expr.text)
+                                     : "");
         return basic_type(unknown);
     }
     if (const Field* field = find_field(base, expr.text)) return field->type;

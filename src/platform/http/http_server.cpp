@@ -5,8 +5,7 @@
 //
 // For the same reason, TLS comes from TlsSession and not from the templates of Boost.Asio.
 //
-// g++ 12 miscompiles braced lists and capturing lambdas inside a co_await expression, so there are
-// none here.  Calling io.stop() would leak the frames of the coroutines.
+// Calling io.stop() would leak the frames of the coroutines.
 #include "http/http_server.hpp"
 
 #include <pthread.h>
@@ -142,7 +141,7 @@ struct HttpServer::Impl {
     std::set<std::shared_ptr<TimedSocket>> connections;
     std::set<std::shared_ptr<PendingReply>> unanswered;
     base::Buckets handshakes{options.handshakes_per_second,
-                             kHandshakeBurstSeconds* options.handshakes_per_second};
+                             kHandshakeBurstSeconds * options.handshakes_per_second};
 
     Impl(HttpOptions o, Handler h) : options{std::move(o)}, handler{std::move(h)} {
         const tcp::endpoint at{asio::ip::make_address(options.address),

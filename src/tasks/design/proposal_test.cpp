@@ -575,7 +575,7 @@ class RandomWorkbook {
             table[0].push_back(pick(kHeaders));
             for (std::size_t row = 1; row < table.size(); ++row)
                 table[row].push_back(has_blanks && below(2) == 0 ? ""
-                                     : kind < kCells.size()      ? pick(kCells[kind])
+                                     : kind < kCells.size() ? pick(kCells[kind])
                                                             : fmt::format("K{}-1", number - 1));
         }
         if (table[0].back().empty()) table[0].back() = "Last";  // the importer needs this name

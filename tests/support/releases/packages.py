@@ -22,8 +22,8 @@ def run(*command, **options):
     return result.stdout
 
 
-def build_package(sources):
-    return sources / run(sources / "scripts/package").splitlines()[-1]
+def build_package(sources, **environment):
+    return sources / run(sources / "scripts/package", env=os.environ | environment).splitlines()[-1]
 
 
 def find_new_package():
@@ -63,5 +63,6 @@ def build_old_package(release):
     with open(CACHE / "lock", "w") as lock, tempfile.TemporaryDirectory(dir=CACHE) as folder:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not kept.exists():
-            build_package(extract_old_sources(release, pathlib.Path(folder))).rename(kept)
+            sources = extract_old_sources(release, pathlib.Path(folder))
+            build_package(sources, PATH="/usr/sbin:/usr/bin").rename(kept)  # Debian's tools have built it
     return kept
