@@ -115,7 +115,7 @@ bool report_change(const Node& node, const std::string& id, const std::string& d
         if (open != nullptr && open->approvals == std::vector{open->proposer}) {
             for (const auto& sentence : changes.describe(*open)) print("  " + sentence);
             for (const Json& warning : changes.list_warnings(*open))
-                if (warning.find("wallet") == nullptr && std::ranges::count(shown, warning) == 0)
+                if (warning.find("wallet") == nullptr && !std::ranges::contains(shown, warning))
                     print(format_warning(warning));
         }
         print(done + ' ' +

@@ -172,7 +172,7 @@ class DevSession {
         for (const auto& [name, current] : members_of(functions)) {
             const Json* owner = current.find("contract");
             if ((owner && *owner == Json{source.contract.file.name}) ||
-                std::ranges::count(source.contract.actions, name, &lang::CompiledAction::name) > 0)
+                std::ranges::contains(source.contract.actions, name, &lang::CompiledAction::name))
                 version = std::max(version, number_of(current, "version") + 1);
         }
         source.text = lang::with_version(source.text, version);

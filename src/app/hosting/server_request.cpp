@@ -81,7 +81,7 @@ bool may_be_public(const std::string& domain) {
     constexpr std::array<std::string_view, 10> kPrivate{"arpa",     "corp",     "example", "home",
                                                         "internal", "intranet", "invalid", "lan",
                                                         "local",    "test"};
-    return domain.contains('.') && std::ranges::count(kPrivate, last_label(domain)) == 0;
+    return domain.contains('.') && !std::ranges::contains(kPrivate, last_label(domain));
 }
 
 }  // namespace hosting

@@ -50,7 +50,7 @@ std::map<std::string, std::string> parse_connection_variables(const std::string&
         const std::string_view assignment = line;
         const auto sign = assignment.find('=');
         const auto name = ::text::trim_blanks(assignment.substr(0, sign));
-        if (sign != assignment.npos && std::ranges::count(kConnectionVariables, name) > 0)
+        if (sign != assignment.npos && std::ranges::contains(kConnectionVariables, name))
             variables[std::string{name}] =
                 unquote_value(::text::trim_blanks(assignment.substr(sign + 1)));
     }

@@ -94,7 +94,7 @@ MergedSettings merge_settings(const SettingsFile& file, const ServerRequest& req
         } else if (!own.empty() && own != '\n' + line) {
             merged.text = cli::replace_texts(std::move(merged.text), own, '\n' + line);
         } else if (const auto url = origin.before + request.domain;
-                   setting.key == origin.key && std::ranges::count(entry->values, url) == 0) {
+                   setting.key == origin.key && !std::ranges::contains(entry->values, url)) {
             throw client::RefusedError{locate_entry(file, *entry) + " lacks " + url +
                                        ", so nobody could sign in there. Add this address, or "
                                        "remove the line."};

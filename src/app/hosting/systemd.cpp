@@ -34,7 +34,7 @@ int read_systemd_version() {
 
 UnitState read_unit_state(const std::string& unit) {
     const auto lines = systemctl({"show", "--property=ActiveState,UnitFileState", unit});
-    const auto has = [&](const char* line) { return std::ranges::count(lines, line) > 0; };
+    const auto has = [&](const char* line) { return std::ranges::contains(lines, line); };
     return {!has("ActiveState=inactive") && !has("ActiveState=failed"),
             has("UnitFileState=enabled")};
 }

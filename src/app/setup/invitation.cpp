@@ -93,7 +93,7 @@ Welcome request_welcome(const Invitation& invitation) {
                                    "Ask for a new link."};
     // Nodes up to release 0.5.0 name no size.
     const auto bits = base::loose::number_or(welcome, "key_bits_max", wallet::kBitsDefault);
-    if (std::ranges::count(wallet::kKeySizes, bits) == 0)
+    if (!std::ranges::contains(wallet::kKeySizes, bits))
         throw client::RefusedError{invitation.url + " asks for keys of " + std::to_string(bits) +
                                    " bits, which this release cannot make. Upgrade jotchain."};
     return {client::text_of(welcome, "name"), static_cast<int>(bits),

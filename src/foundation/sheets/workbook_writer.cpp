@@ -134,7 +134,7 @@ void WorkbookWriter::open_sheet() {
 std::string WorkbookWriter::find_free_name() const {
     auto name = plan_.name;
     for (int number = 2; name == "history" || name == "History" ||
-                         std::ranges::count(sheets_, name, &WrittenSheet::name) > 0;)
+                         std::ranges::contains(sheets_, name, &WrittenSheet::name);)
         name = fmt::format("{} ({})", plan_.name, number++);
     return name;
 }

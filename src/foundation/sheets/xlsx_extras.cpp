@@ -37,7 +37,7 @@ bool XlsxExtrasReader::open(const XmlTag& tag) {
     }
     if (name == "formula1") text_ = &source_;
     if (name == "sqref") text_ = &places_;
-    if (std::ranges::count(kContainers, name) == 0) return false;
+    if (!std::ranges::contains(kContainers, name)) return false;
     ++depth_;
     return true;
 }

@@ -80,7 +80,7 @@ bool begins_like_question(std::string_view utf8) {
                                 "is",   "are",  "does",   "should",   "was",  "warum", "wer",
                                 "wie",  "wozu", "welche", "pourquoi", "que",  "quoi",  "comment"};
     const auto first = fold_name(utf8.substr(0, utf8.find_first_of(" ?'")));
-    return utf8.contains("¿") || (utf8.contains(' ') && std::ranges::count(kWords, first) > 0);
+    return utf8.contains("¿") || (utf8.contains(' ') && std::ranges::contains(kWords, first));
 }
 
 }  // namespace

@@ -79,7 +79,7 @@ std::vector<std::string_view> sample_cells(std::string_view bytes) {
             };
             if (std::ranges::none_of(head, is_wanted)) continue;
             for (const char byte : head) ++seen.at(static_cast<unsigned char>(byte));
-            if (std::ranges::count(sample, cell) == 0) sample.push_back(cell);
+            if (!std::ranges::contains(sample, cell)) sample.push_back(cell);
         }
     }
     return sample;
@@ -108,7 +108,7 @@ void add_reading(std::vector<SampleReading>& readings, const std::vector<std::st
         reading.cells.push_back(*text);
         lines += '\n' + *text;
     }
-    if (std::ranges::count(readings, reading.cells, &SampleReading::cells) > 0) return;
+    if (std::ranges::contains(readings, reading.cells, &SampleReading::cells)) return;
     reading.score = score_oddities(lines + '\n', language);
     readings.push_back(std::move(reading));
 }

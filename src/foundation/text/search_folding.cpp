@@ -83,8 +83,7 @@ bool is_unspaced_letter(UChar32 c) {
     constexpr std::array kScripts{USCRIPT_HAN,    USCRIPT_HIRAGANA, USCRIPT_KATAKANA,
                                   USCRIPT_HANGUL, USCRIPT_BOPOMOFO, USCRIPT_THAI,
                                   USCRIPT_LAO,    USCRIPT_KHMER,    USCRIPT_MYANMAR};
-    return c >= u'ก' &&
-           (c == u'ー' || c == u'〆' || std::ranges::count(kScripts, script_of(c)) > 0);
+    return c >= u'ก' && (c == u'ー' || c == u'〆' || std::ranges::contains(kScripts, script_of(c)));
 }
 
 bool is_apostrophe(UChar32 c) {
@@ -115,7 +114,7 @@ bool is_essential_mark(UChar32 letter, UChar32 mark) {
     }
     constexpr std::array kWithOptionalMarks{USCRIPT_COMMON, USCRIPT_LATIN,  USCRIPT_GREEK,
                                             USCRIPT_ARABIC, USCRIPT_HEBREW, USCRIPT_SYRIAC};
-    if (std::ranges::count(kWithOptionalMarks, script) > 0) return false;
+    if (std::ranges::contains(kWithOptionalMarks, script)) return false;
     const bool is_accent = ublock_getCode(mark) == UBLOCK_COMBINING_DIACRITICAL_MARKS;
     return !is_accent && (u_getCombiningClass(mark) != kNuktaClass || script == USCRIPT_MYANMAR);
 }

@@ -123,7 +123,7 @@ std::optional<Json> describe_collection(const Collection& collection, const File
     auto type = collection.type_expr;
     auto members = types.members_of(type);
     if (collection.is_owned &&
-        std::ranges::find(members, kOwnerMember, &TypeExpr::Member::name) == members.end()) {
+        !std::ranges::contains(members, kOwnerMember, &TypeExpr::Member::name)) {
         members.push_back({{}, kOwnerMember, {}, false});
         members.back().type_expr.name = "string";
         type.name = "{}";

@@ -21,7 +21,7 @@ constexpr std::size_t kIndentMax = 200;
 
 bool is_one_of(const Token& token, std::initializer_list<std::string_view> texts) {
     return (token.kind == Token::Kind::symbol || token.kind == Token::Kind::name) &&
-           std::ranges::find(texts, token.text) != texts.end();
+           std::ranges::contains(texts, token.text);
 }
 bool is_opening(const Token& token) { return is_one_of(token, {"(", "[", "{"}); }
 bool is_closing(const Token& token) { return is_one_of(token, {")", "]", "}"}); }

@@ -32,7 +32,7 @@ class HandoverSearch {
     [[nodiscard]] bool sets_owner(const Expr& value) const {
         if (value.kind == Expr::Kind::name) return holders_.contains({function_, value.text});
         if (value.kind == Expr::Kind::call) return holders_.contains({value.text, ""});
-        return std::ranges::count(value.names, kOwnerMember) > 0 ||
+        return std::ranges::contains(value.names, kOwnerMember) ||
                (value.kind == Expr::Kind::with && sets_owner(value.parts[0]));
     }
 

@@ -19,7 +19,7 @@ constexpr std::size_t kEarlierNameBytesMax = 64;  // the port ERASE takes no mor
 void add_earlier_names(std::vector<std::string>& names, const std::vector<std::string>& more) {
     for (const auto& name : more)
         if (names.size() < kEarlierNamesMax && name.size() <= kEarlierNameBytesMax &&
-            std::ranges::count(names, name) == 0)
+            !std::ranges::contains(names, name))
             names.push_back(name);
 }
 
@@ -46,7 +46,7 @@ void CollectionLineage::add_version(const Json& entry) {
             add_earlier_names(earlier_[*name], Names(name + 1, names.end()));
             add_earlier_names(earlier_[*name], loose::list_texts(part("predecessors")));
             if (!fallback.is_null()) defaults_[*name] = fallback;
-            if (successor.is_null() && std::ranges::count(removed, member) == 0)
+            if (successor.is_null() && !std::ranges::contains(removed, member))
                 in_use[*name] = member;
         }
     }

@@ -73,7 +73,7 @@ void parse_readers(Cursor& cursor, TypeExpr& type) {
         const Position position = cursor.peek().position;
         auto name = cursor.expect_member_name().text;
         if (cursor.accept(".")) name += '.' + cursor.expect_member_name().text;
-        if (name == kOwnerMember || std::ranges::count(type.readers, name) > 0)
+        if (name == kOwnerMember || std::ranges::contains(type.readers, name))
             cursor.fail(position, "the reader " + quoted(name) + " is named twice");
         if (std::ssize(type.readers) == contract::kFurtherReadersMax)
             cursor.fail(position, "a private value can have at most 8 further readers");

@@ -43,7 +43,7 @@ std::vector<std::string> Lineage::stored_names(const std::string& member) const 
 
 std::string Lineage::current_name(const std::string& name) const {
     for (const auto& [member, former] : former_names)
-        if (std::ranges::count(former, name) > 0) return member;
+        if (std::ranges::contains(former, name)) return member;
     return name;
 }
 
@@ -88,12 +88,12 @@ std::string Lineage::find_successor(const std::string& member) const {
 }
 
 bool Lineage::is_removed(const std::string& member) const {
-    return std::ranges::count(removed, member) > 0;
+    return std::ranges::contains(removed, member);
 }
 
 std::string Lineage::find_column(const std::string& stored) const {
     for (const auto& [column, names] : predecessors)
-        if (std::ranges::count(names, stored) > 0) return column;
+        if (std::ranges::contains(names, stored)) return column;
     return current_name(stored);
 }
 
@@ -135,7 +135,7 @@ Json Lineage::join_change(Json change) const {
                 change.set(side, std::move(record));
             }
         if (has_changed && !is_removed(column) && !to.empty() &&
-            std::ranges::count(earlier, from) > 0 && std::ranges::count(earlier, to) == 0)
+            std::ranges::contains(earlier, from) && !std::ranges::contains(earlier, to))
             converted.emplace_back(column);
     }
     change.set("changed", Json::Array(changed.begin(), changed.end()));

@@ -137,7 +137,7 @@ class RegisterWriter {
                                   {"label", write(column.labels)},
                                   {"linked_tables", write(column.linked_tables)},
                                   {"name", column.name},
-                                  {"names_reader", std::ranges::count(table.readers, path) > 0},
+                                  {"names_reader", std::ranges::contains(table.readers, path)},
                                   {"origin", name_origin(column.origin)},
                                   {"parts", write(column.parts, table)},
                                   {"path", path},

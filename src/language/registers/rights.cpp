@@ -6,7 +6,7 @@
 namespace registers {
 
 bool ColumnRight::covers(const std::string& column) const {
-    return !columns || std::ranges::count(*columns, column) > 0;
+    return !columns || std::ranges::contains(*columns, column);
 }
 
 bool ColumnRight::is_held_with(const std::vector<std::string>& wallet_roles) const {

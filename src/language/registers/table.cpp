@@ -39,7 +39,7 @@ std::string follow_member(std::string name,
 }  // namespace
 
 bool Table::is_closed() const {
-    return std::ranges::count(checks, Check::Purpose::closes_table, &Check::purpose) > 0;
+    return std::ranges::contains(checks, Check::Purpose::closes_table, &Check::purpose);
 }
 
 const Column* Table::find(std::string_view column) const {
@@ -65,7 +65,7 @@ std::vector<std::string> Table::list_names(std::optional<Origin> origin) const {
 }
 
 bool Table::has_column_of(Origin origin) const {
-    return std::ranges::count(columns, origin, &Column::origin) > 0;
+    return std::ranges::contains(columns, origin, &Column::origin);
 }
 
 std::vector<const Column*> Table::list_with_parts() const {

@@ -23,7 +23,7 @@ Fate Format1Fates::explain(const std::string& key, const Secret& secret) {
         for (auto one = std::ranges::upper_bound(all, secret.number, {}, &Erasure::number);
              one != all.end(); ++one)
             if (is_reason ||
-                (std::ranges::count(one->members, member.substr(0, kErasedNameBytesMax)) > 0 &&
+                (std::ranges::contains(one->members, member.substr(0, kErasedNameBytesMax)) &&
                  !one->spared.contains(digest)))
                 return {Fate::Kind::erased, one->number};
     }

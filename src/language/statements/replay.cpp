@@ -192,7 +192,7 @@ FinalRows Replay::finish() && {
         if (record.is_object) set_members(record, completing.current_form(record.stored()));
         std::erase_if(record.vacancies, [&](const auto& one) {
             return one.second == Vacancy::cleared ||
-                   std::ranges::count(completing.removed, one.first) > 0;
+                   std::ranges::contains(completing.removed, one.first);
         });
         if (!record.is_foreign)
             rows.own.put(std::move(key), std::move(record));

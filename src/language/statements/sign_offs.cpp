@@ -53,7 +53,7 @@ bool SignOffRules::changes_signed(const Json& before, const Json& after) const {
         // Each write stores the defaults of its day, which need not be those of today.
         const bool fills_default = !is_format_1_ && before.find(member) == nullptr &&
                                    completing_.defaults.contains(member);
-        return is_content(member) && std::ranges::count(initial_, member) == 0 && !fills_default;
+        return is_content(member) && !std::ranges::contains(initial_, member) && !fills_default;
     });
 }
 

@@ -101,7 +101,7 @@ std::vector<Total> add_up(const Scope& scope, const Rows& rows) {
     for (const auto& [member, addends] : list_addends(scope)) {
         const auto decimals = addends.front().decimals;
         if (!decimals || addends.front().member != member || member == "revision" ||
-            std::ranges::count(scope.description.key, member) > 0)
+            std::ranges::contains(scope.description.key, member))
             continue;
         columns.push_back({Total{member, {}, 0, scope.versions.name_column(member)}, addends,
                            *decimals, scope.versions.has_formula(member)});

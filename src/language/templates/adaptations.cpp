@@ -68,8 +68,8 @@ const Upgrade* find_upgrade(const std::string& contract, const std::vector<std::
     const auto* origin = find_built_in(contract);
     if (origin == nullptr) return nullptr;
     const auto found = std::ranges::find_if(origin->upgrades, [&](const Upgrade& one) {
-        return std::ranges::count(actions, one.kept_action) > 0 &&
-               std::ranges::count(actions, one.new_action) == 0;
+        return std::ranges::contains(actions, one.kept_action) &&
+               !std::ranges::contains(actions, one.new_action);
     });
     return found == origin->upgrades.end() ? nullptr : &*found;
 }

@@ -76,7 +76,7 @@ Json RandomValues::make_object(const Json& schema) {
     auto object = Json::object();
     const auto& required = *schema.find("required")->array();
     for (const auto& [name, property] : *schema.find("properties")->members())
-        if (std::ranges::count(required, Json{name}) > 0 || random_.one_in(2))
+        if (std::ranges::contains(required, Json{name}) || random_.one_in(2))
             object.set(name, make_value(property));
     return object;
 }

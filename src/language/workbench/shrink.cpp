@@ -34,7 +34,7 @@ std::vector<Json> list_simpler_scalars(const Json& value) {
         for (const auto other : others)
             if (std::abs(other) < std::abs(word))
                 all.push_back(Value::of_number(other, number->decimals).to_json());
-    } else if (text != nullptr && std::ranges::count(kSimpleTexts, *text) == 0) {
+    } else if (text != nullptr && !std::ranges::contains(kSimpleTexts, *text)) {
         all.assign(kSimpleTexts.begin(), kSimpleTexts.end());
     }
     return all;

@@ -36,7 +36,7 @@ void Fetches::demand(const FileId& file) {
 
 void Fetches::add_offer(const FileRow& row, wire::PeerId member) {
     const auto hash = swarm::short_hash(row.file.torrent());
-    const bool is_demanded = std::ranges::count(demands_, hash, &Demand::hash) > 0;
+    const bool is_demanded = std::ranges::contains(demands_, hash, &Demand::hash);
     if (running_.contains(hash) || !(is_demanded || (row.is_wanted && offers_.size() < kOffersMax)))
         return;
     offers_.try_emplace(hash, Offer{row.file, {}}).first->second.members.insert(member);

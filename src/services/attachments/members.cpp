@@ -54,8 +54,7 @@ std::vector<Members::Heard> Members::receive(std::int64_t now) {
     }
     const auto connected = channel_.members();
     std::erase_if(present_, [&](const auto& entry) {
-        return std::ranges::count(connected, entry.first, &swarm::ServiceChannel::Member::peer) ==
-               0;
+        return !std::ranges::contains(connected, entry.first, &swarm::ServiceChannel::Member::peer);
     });
     // The greeting asks for a file that does not exist.
     if (std::exchange(last_greeting_, now) != now)

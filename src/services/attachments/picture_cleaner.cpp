@@ -131,7 +131,7 @@ void PictureCleaner::begin_png_chunk() {
     if (head.size() < 8) return blank_rest();
     const std::uint64_t length = read_unsigned(head, 0, 4);
     const auto name = head.substr(4);
-    if (std::ranges::count(kShownPngChunks, name) > 0) {
+    if (std::ranges::contains(kShownPngChunks, name)) {
         to_copy_ = 12 + length;
         if (name == "IEND") blank_rest();
         return;
@@ -150,7 +150,7 @@ void PictureCleaner::begin_riff_chunk() {
     const std::uint64_t length = read_unsigned(head, 4, 4, false);
     const auto name = head.substr(0, 4);
     replace(head);
-    (std::ranges::count(kShownRiffChunks, name) > 0 ? to_copy_ : to_blank_) = length + (length % 2);
+    (std::ranges::contains(kShownRiffChunks, name) ? to_copy_ : to_blank_) = length + (length % 2);
     if (name == "EXIF") keep_orientation(length);
 }
 

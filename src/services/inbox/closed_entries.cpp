@@ -51,7 +51,7 @@ Json describe_closed(const Entry& entry, const Closing& closing) {
             std::ranges::find(closing.written, *collection, &ledger::RecordKey::collection);
         if (found == closing.written.end()) continue;
         auto record = Json::object({{"collection", found->collection}, {"key", found->key}});
-        if (std::ranges::count(records, record) == 0) records.push_back(std::move(record));
+        if (!std::ranges::contains(records, record)) records.push_back(std::move(record));
     }
     return Json::object({{"collection", entry.sent.collection},
                          {"decided", closing.time.seconds},

@@ -58,7 +58,7 @@ std::vector<EntryPart> list_parts(const Entry& entry) {
         auto& part = dot == std::string::npos ? parts.front() : parts.back();
         const auto column = path.substr(dot + 1);
         part.values.set(column, value);
-        if (std::ranges::count(entry.private_columns, path) > 0)
+        if (std::ranges::contains(entry.private_columns, path))
             part.private_columns.push_back(column);
     }
     return parts;

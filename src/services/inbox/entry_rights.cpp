@@ -23,7 +23,7 @@ bool proves_filter(const EntryPart& part, const registers::Table& table,
         table.lineage.stored_names(filter.column), [&](const std::string& name) {
             const auto* value = part.values.find(name);
             return value != nullptr &&
-                   std::ranges::count(*wanted, registers::write_compared_value(*value)) > 0;
+                   std::ranges::contains(*wanted, registers::write_compared_value(*value));
         });
 }
 
@@ -46,7 +46,7 @@ bool may_read_columns(const api::ReadRights& rights, const registers::Table& tab
     }
     return std::ranges::all_of(base::loose::members_or_none(part.values), [&](const auto& value) {
         const auto column = table.lineage.find_column(value.name);
-        const bool was_private = std::ranges::count(part.private_columns, value.name) > 0;
+        const bool was_private = std::ranges::contains(part.private_columns, value.name);
         if (!was_private && !table.column(column).has_private_part()) return true;
         const auto cell = describe_cell(was_private ? part.is_for_owner : table.is_for_owner());
         if (cell.has_own ? rights.reads_own() : rights.reads_common()) return true;

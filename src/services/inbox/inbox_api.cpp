@@ -55,8 +55,7 @@ bool is_search_request(const Json& body) {
 bool fits_column(const registers::Table& table, const std::string& column, const Json& value) {
     const auto& choices = table.type_of(column).choices;
     return table.find(column) != nullptr &&
-           (choices.empty() ||
-            (value.string() && std::ranges::count(choices, *value.string()) > 0));
+           (choices.empty() || (value.string() && std::ranges::contains(choices, *value.string())));
 }
 
 /// The search then finds the entry only by its number.
@@ -183,7 +182,7 @@ class VisibleInbox {
                 continue;
             }
             const bool is_converted =
-                std::ranges::count(table.lineage.list_predecessors(column), name) > 0;
+                std::ranges::contains(table.lineage.list_predecessors(column), name);
             const auto value = is_converted ? registers::read_in_type(sent, table.type_of(column))
                                             : std::optional{sent};
             const bool fits = value && fits_column(table, column, *value);

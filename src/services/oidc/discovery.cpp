@@ -18,7 +18,7 @@ namespace oidc {
 namespace {
 
 bool is_listed(const std::vector<std::string>& list, std::string_view wanted) {
-    return std::ranges::find(list, wanted) != list.end();
+    return std::ranges::contains(list, wanted);
 }
 
 /// Some providers refuse a scope that they do not know.

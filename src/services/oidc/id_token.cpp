@@ -36,7 +36,7 @@ Result<void> check_parties(const base::Json& claims, const Settings& settings) {
             fmt::format("has the issuer {}, not {}.", quote(issuer), quote(settings.issuer)));
     auto audiences = base::loose::list_texts(claims, "aud");
     if (audiences.empty()) audiences = {text_or_empty(claims, "aud")};
-    if (std::ranges::find(audiences, settings.client_id) == audiences.end())
+    if (!std::ranges::contains(audiences, settings.client_id))
         return refuse_token("has the audience " + quote(audiences.front()) + ", not this client.");
     if ((audiences.size() > 1 || claims.find("azp") != nullptr) &&
         text_or_empty(claims, "azp") != settings.client_id)

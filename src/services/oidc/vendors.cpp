@@ -32,8 +32,7 @@ Vendor find_vendor(std::string_view issuer) {
     std::string host{rest.substr(0, rest.find_first_of(":/"))};
     for (char& c : host) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
     if (host == "accounts.google.com") return Vendor::google;
-    return std::ranges::find(kEntraHosts, host) != kEntraHosts.end() ? Vendor::entra
-                                                                     : Vendor::other;
+    return std::ranges::contains(kEntraHosts, host) ? Vendor::entra : Vendor::other;
 }
 
 std::optional<std::string> find_entra_mistake(std::string_view issuer) {

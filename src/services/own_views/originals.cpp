@@ -82,7 +82,7 @@ class OriginalSearch {
     [[nodiscard]] bool may_be_secret(const Json& value) const {
         const auto text = registers::write_compared_value(value);
         return value.boolean() == nullptr && text.find_first_not_of("0.") != std::string::npos &&
-               std::ranges::count(choices_, text) == 0;
+               !std::ranges::contains(choices_, text);
     }
 
     /// Returns an original without an id if the value has none.

@@ -18,7 +18,7 @@ std::optional<api::Picture> read_picture(const base::Json& value) {
     const auto* details = contract::find_file_details(value);
     const auto root = base::hash_from_hex(loose::text_or_empty(value, contract::kFileRootMember));
     if (details == nullptr || !root ||
-        std::ranges::count(kTypes, loose::text_or_empty(*details, "type")) == 0)
+        !std::ranges::contains(kTypes, loose::text_or_empty(*details, "type")))
         return std::nullopt;
     return api::Picture{*root, loose::number_or(value, "size", 0),
                         loose::text_or_empty(*details, "key")};

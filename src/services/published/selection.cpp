@@ -29,7 +29,7 @@ std::string drop_foreign_parameters(std::string_view query, std::vector<std::str
     for (const auto part : query | std::views::split('&')) {
         const std::string_view pair{part};
         const auto name = pair.substr(0, pair.find('='));
-        if (name.contains('.') || std::ranges::count(kOwn, name) > 0)
+        if (name.contains('.') || std::ranges::contains(kOwn, name))
             kept.append(pair) += '&';
         else if (!name.empty())
             dropped.emplace_back(name);

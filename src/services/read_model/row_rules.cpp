@@ -105,7 +105,7 @@ const RowRules::Decision& RowRules::decide(std::int64_t record, const PrivateTer
         const bool is_public = !cell.has_common && !cell.has_own;
         decision.shown.push_back(is_public || rights_.opens(*facts, passed, column, cell));
     }
-    decision.shows_all = facts != nullptr && std::ranges::count(decision.shown, false) == 0;
+    decision.shows_all = facts != nullptr && !std::ranges::contains(decision.shown, false);
     last_decision_ = &decisions_.emplace(facts, std::move(decision))->second;
     return *last_decision_;
 }

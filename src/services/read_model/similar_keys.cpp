@@ -25,7 +25,7 @@ bool is_one_of_two_keys(Database& database, const std::string& text) {
     const auto keys = list_similar_keys(database, text);
     return std::ranges::any_of(keys, [&](const ledger::RecordKey& other) {
         return other.key != text && text::clean(other.key) == text::clean(text) &&
-               std::ranges::count(keys, ledger::RecordKey{other.collection, text}) > 0;
+               std::ranges::contains(keys, ledger::RecordKey{other.collection, text});
     });
 }
 

@@ -246,7 +246,7 @@ struct RandomFees : TotalledFees {
         query.filters.push_back({member, op, op == empty ? "true" : text});
         std::erase_if(keys, [&](const std::string& key) {
             const auto& fee = model.at(key);
-            if (std::ranges::count(fee.erased, member) > 0 || fee.lacks(member, is_reader))
+            if (std::ranges::contains(fee.erased, member) || fee.lacks(member, is_reader))
                 return true;
             const auto value = fee.find(member, is_reader);
             if (!value) return op != ne && op != empty;

@@ -273,7 +273,7 @@ bool Decider::was_revoked_by_node(const ledger::Wallet& wallet) const {
     const auto block = tip_.block_at(height);
     for (const auto& entry : std::views::reverse(block.content.entries))
         if (const auto tx = ledger::parse_tx(entry);
-            tx && std::ranges::count(tx->actions, revocation) > 0)
+            tx && std::ranges::contains(tx->actions, revocation))
             return tx->jws.kid.hash == node_.manager.hash;
     return false;
 }
@@ -429,7 +429,7 @@ std::vector<Change> Decider::list_waiting(base::Time now) const {
     std::erase_if(changes, [](const Change& change) { return !change.needs_person; });
     // A manager gets one question at a time about each wallet.
     for (auto& change : list_leftover_roles())
-        if (std::ranges::count(changes, change.wallet, &Change::wallet) == 0)
+        if (!std::ranges::contains(changes, change.wallet, &Change::wallet))
             changes.push_back(std::move(change));
     return changes;
 }

@@ -67,7 +67,7 @@ std::optional<std::string> OwnRecords::find_mistake(bool is_filled_by_node) cons
 bool OwnRecords::has_reader_among(const std::vector<std::string>& roles) const {
     const registers::Condition own{.column = column_, .variable = registers::Variable::caller};
     return std::ranges::any_of(table_->rights.reads, [&](const registers::ColumnRight& right) {
-        return right.is_held_with(roles) && std::ranges::count(right.where, own) > 0;
+        return right.is_held_with(roles) && std::ranges::contains(right.where, own);
     });
 }
 

@@ -101,7 +101,7 @@ Result<void> check_signing_input(std::string_view input, const ledger::Wallet& w
                           loose::member_or_null(payload, "jwk") == jose::to_jwk(wallet.key);
     const bool is_credential =
         typ == "JWT" && kid.ends_with("/key-" + own + ".json") && wallet.has_role("registrar") &&
-        std::ranges::count(loose::list_texts(payload, "type"), "OpenBadgeCredential") > 0;
+        std::ranges::contains(loose::list_texts(payload, "type"), "OpenBadgeCredential");
     if (base::has_members(header, {"alg", "kid", "typ"}) &&
         loose::text_or_empty(header, "alg") == "RS256" && (is_journal || is_proof || is_credential))
         return {};

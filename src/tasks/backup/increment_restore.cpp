@@ -81,7 +81,7 @@ void remove_outdated_files(const BackupManifest& increment, const OutputFolder& 
     std::erase_if(manifest.files, [&](const BackupFile& file) {
         const auto& name = file.name;
         return is_small_file(name) &&
-               (increment.contains(name) || std::ranges::count(*increment.present, name) == 0) &&
+               (increment.contains(name) || !std::ranges::contains(*increment.present, name)) &&
                std::filesystem::remove(output.folder() + '/' + name);
     });
 }
@@ -133,7 +133,7 @@ std::string continue_backup(const Repository& repository, const Snapshots& backu
     const auto lost_until = apply_increments(source, output, manifest);
     // A later daily backup is missing if its increments are there.
     if (day.empty() && latest.time > manifest.created &&
-        std::ranges::count(backups, latest.base, name_backup) == 0)
+        !std::ranges::contains(backups, latest.base, name_backup))
         return describe_lost_increments(latest.time);
     if (lost_until) return describe_lost_increments(*lost_until);
     return search_failure

@@ -46,7 +46,7 @@ Increments parse_increments(const Source& list, const IncrementFilter& filter) {
                       .order = find_number_tag(tags, "order"),
                       .time = {find_number_tag(tags, "time")},
                       .step = Step::read_tags(tags)};
-        if (std::ranges::count(tags, kIncrementTag) > 0 && base::hash_from_hex(one.id) &&
+        if (std::ranges::contains(tags, kIncrementTag) && base::hash_from_hex(one.id) &&
             (!filter || filter(one)))
             increments.push_back(std::move(one));
     });

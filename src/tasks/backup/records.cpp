@@ -146,7 +146,7 @@ bool confirm_copied_backup(const std::string& home, const BackupManifest& manife
             throw client::RefusedError{"This backup does not have the present " +
                                        std::string{name} + " of " + home + ". Make a new one."};
     const auto made = base::loose::list_texts(read_own_json(owner.home(), kMadeFile));
-    const bool is_known = std::ranges::count(made, hash_manifest(manifest)) > 0;
+    const bool is_known = std::ranges::contains(made, hash_manifest(manifest));
     if (is_known)
         note_copied_backup(owner.home(), manifest);
     else

@@ -130,7 +130,7 @@ BackupResult store_snapshot(const std::string& home, const Repository& repositor
 void retire_sheets(const std::string& home, const Repository& repository, const BackupKey& key,
                    const Snapshots& kept) {
     for (const auto& password : key.earlier) {
-        if (std::ranges::count(kept, name_sheet(password), &Snapshot::sheet) > 0) continue;
+        if (std::ranges::contains(kept, name_sheet(password), &Snapshot::sheet)) continue;
         repository.remove_password(password);
         forget_password(home, password);
     }
@@ -180,7 +180,7 @@ RunResult take_to_place(const std::string& home, const Contents& contents,
     RunResult result{{}, place.location};
     const auto count_as_expired = [&](const Snapshots& expired) {
         result.expired += std::erase_if(snapshots, [&expired](const Snapshot& one) {
-            return std::ranges::count(expired, one.id, &Snapshot::id) > 0;
+            return std::ranges::contains(expired, one.id, &Snapshot::id);
         });
     };
     try {
@@ -252,7 +252,7 @@ void set_place(const std::string& home, Place place, std::string_view code) {
         repository.open_or_create(key.earlier);
         // The same location can have a new disk.
         if (const auto base = read_base(owner.home(), before);
-            base && std::ranges::count(repository.list(), base->name, name_backup) == 0)
+            base && !std::ranges::contains(repository.list(), base->name, name_backup))
             forget_base(owner.home());
     } else {
         place.location = before.location;

@@ -84,11 +84,11 @@ Snapshots parse_snapshots(const Source& list) {
                                 find_tag(tags, "sheet"),
                                 find_tag(tags, "writer"),
                                 find_number_tag(tags, "days"),
-                                std::ranges::count(tags, kDamagedTag) > 0,
+                                std::ranges::contains(tags, kDamagedTag),
                                 Step::read_tags(tags),
                                 find_tag(tags, "increment"),
-                                std::ranges::count(tags, "shared") > 0};
-        if (std::ranges::count(tags, kSnapshotTag) > 0 && base::hash_from_hex(snapshot.id) &&
+                                std::ranges::contains(tags, "shared")};
+        if (std::ranges::contains(tags, kSnapshotTag) && base::hash_from_hex(snapshot.id) &&
             snapshot.number >= 0 && snapshot.time.seconds >= 0 && snapshot.days >= 0)
             snapshots.push_back(snapshot);
     });
@@ -107,7 +107,7 @@ Snapshots find_expired(const Snapshots& all, base::Time now, std::int64_t days) 
 }
 
 bool has_other_writer(const Snapshots& all, const std::string& writer, const OwnSteps& steps) {
-    if (std::ranges::count(all, writer, &Snapshot::writer) == 0) return false;
+    if (!std::ranges::contains(all, writer, &Snapshot::writer)) return false;
     const auto& newest = all.back();
     if (newest.writer != writer) return true;
     if (newest.step.name.empty() || steps.is_latest(newest.step)) return false;

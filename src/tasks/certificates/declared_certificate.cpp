@@ -51,7 +51,7 @@ Json drop_unneeded_fallbacks(Json values, const Json& rows) {
     const auto paths = loose::list_texts(rows, "members");
     const auto fallbacks = loose::list_texts(rows, "fallbacks");
     for (std::size_t i = 1; i < paths.size(); ++i)
-        if (std::ranges::count(fallbacks, paths[i]) > 0 && values.find(paths[i - 1]) != nullptr &&
+        if (std::ranges::contains(fallbacks, paths[i]) && values.find(paths[i - 1]) != nullptr &&
             values.find(paths[i]) != nullptr)
             values.erase(paths[i]);
     return values;

@@ -60,7 +60,7 @@ OwnSiteRun write_own_site(const Node& node, jose::Signer& wallet, const std::str
                           const std::string& address) {
     const auto height = number_of(node.get("/v1/collections"), "height");
     auto sites = list_own_sites(node, wallet);
-    if (std::ranges::count(sites, address, &Site::address) == 0)
+    if (!std::ranges::contains(sites, address, &Site::address))
         throw RefusedError{"No certificate has the address " + address + '.'};
     SiteDirectory files{directory, text_of(node.get("/v1/network"), "id")};
     sites = choose_sites(std::move(sites), address, files);

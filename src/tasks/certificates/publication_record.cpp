@@ -28,7 +28,7 @@ std::string explain_missing_role(const Node& node, jose::Signer& wallet,
     const auto allowed =
         texts_of(node.get("/v1/functions/" + base::percent_encode(action)), "roles");
     if (std::ranges::find_first_of(allowed, roles) != allowed.end()) return {};
-    const bool is_known = std::ranges::count(allowed, "publisher") > 0;
+    const bool is_known = std::ranges::contains(allowed, "publisher");
     return fmt::format(
         "\nAn admin must {}give the role publisher to the wallet {}, under People and roles "
         "in the web application or with `jotchain roles`. Until then, pass "

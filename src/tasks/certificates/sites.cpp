@@ -96,7 +96,7 @@ std::vector<Site> choose_sites(std::vector<Site> sites, std::string address,
                                      fmt::join(addresses, " or "))};
     std::erase_if(sites, [&](const Site& site) { return site.address() != address; });
     const auto owner = base::loose::text_or_empty(before, "organisation");
-    if (!owner.empty() && std::ranges::count(sites, owner, &Site::organisation) == 0)
+    if (!owner.empty() && !std::ranges::contains(sites, owner, &Site::organisation))
         throw UsageError{"The directory has the site of the organisation " +
                          base::quote_json(owner) +
                          ". Use a wallet of its staff, or choose another directory."};

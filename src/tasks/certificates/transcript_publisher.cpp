@@ -128,8 +128,8 @@ std::int64_t TranscriptPublisher::count_omitted_grades(const IssuedCredential& c
         auto page = node_.get(path + after);
         for (const Json& row : list_of(page, "records")) {
             const auto course = text_of(member_of(row, "value"), "course");
-            if (std::ranges::count(credential.badge.grades, course, &OpenBadge::Grade::course) ==
-                    0 &&
+            if (!std::ranges::contains(credential.badge.grades, course,
+                                       &OpenBadge::Grade::course) &&
                 was_graded(node_, row, credential.proven, time))
                 ++count;
         }

@@ -30,7 +30,7 @@ std::vector<std::string> require_choices(const EditedCollection& edited, const s
 /// Returns the stored text of the choice that has this text or this label.
 std::optional<std::string> find_named_choice(const EditedCollection& edited,
                                              const std::string& member, const std::string& name) {
-    if (std::ranges::count(require_choices(edited, member), name) > 0) return name;
+    if (std::ranges::contains(require_choices(edited, member), name)) return name;
     for (const auto& [language, path, label, comment] : edited.file().labels)
         if (label == name && path.size() == 3 && path[0].text == edited.collection().name &&
             path[1].text == member)
@@ -90,7 +90,7 @@ bool is_label_of_choice(const SourceText& text, TokenRange entry, const std::str
 
 void require_stored_choice(const EditedCollection& edited, const std::string& member,
                            const std::string& choice) {
-    if (std::ranges::count(require_choices(edited, member), choice) == 0)
+    if (!std::ranges::contains(require_choices(edited, member), choice))
         refuse("no_choice", "The column has no such choice.");
 }
 
@@ -132,7 +132,7 @@ void apply_change(EditedCollection& edited, const ColourChoice& change) {
                                   "green", "blue", "purple", "brown"};
     require_stored_choice(edited, change.column, change.choice);
     const auto& colour = change.colour;
-    if (!colour.empty() && std::ranges::count(kColours, colour) == 0)
+    if (!colour.empty() && !std::ranges::contains(kColours, colour))
         refuse("bad_colour", fmt::format("The colours are {}.", fmt::join(kColours, ", ")));
     // The import of an earlier release takes any label for its choice, and a cell can say "red".
     const auto label = "tint-" + colour;
@@ -205,7 +205,7 @@ void apply_change(EditedCollection& edited, const RetireChoice& change) {
     require_stored_choice(edited, change.column, change.choice);
     const auto& rules = edited.find_rules(change.column);
     auto retired = rules.retired_choices;
-    if (std::ranges::count(retired, change.choice, &lang::Token::text) > 0) return;
+    if (std::ranges::contains(retired, change.choice, &lang::Token::text)) return;
     retired.emplace_back().text = change.choice;
     if (retired.size() == require_choices(edited, rules.name).size())
         refuse("last_choice", "At least one choice must remain.");

@@ -204,7 +204,7 @@ void EditedCollection::prepare_member(Member& member) {
         if (text_.is(index, "private") && text_.is(index + 1, "("))
             member.readers = text_.spell({index + 1, text_.find_partner(index + 1)});
     if (member.is_private && declared().history &&
-        std::ranges::count(declared().rights, "erase", &lang::Right::verb) == 0)
+        !std::ranges::contains(declared().rights, "erase", &lang::Right::verb))
         text_.add_after(list_items().back(), fmt::format("erase by {};", kDefaultEraseRole));
 }
 

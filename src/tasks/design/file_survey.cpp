@@ -94,7 +94,7 @@ tables::Remark describe_side_block() {
 /// An index has a column with the names of other sheets, and notes are one column of sentences.
 bool is_about_workbook(const SheetSurvey& survey, const std::vector<sheets::SheetChoice>& all) {
     const auto names_sheet = [&](const std::string& text) {
-        return std::ranges::count(all, text, &sheets::SheetChoice::name) > 0;
+        return std::ranges::contains(all, text, &sheets::SheetChoice::name);
     };
     const auto is_sentence = [](const std::string& text) {
         return std::ranges::count(text, ' ') >= 3 && std::string_view{".!?"}.contains(text.back());

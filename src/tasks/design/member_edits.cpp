@@ -62,7 +62,7 @@ void require_entered_value(const EditedCollection& edited, const std::string& na
         refuse("fixed_requirement",
                "A key, a formula or a column with a default cannot become required or optional.");
     if (!edited.find_rules(name).successor.empty() ||
-        std::ranges::count(edited.declared().members, name, &lang::MemberRules::successor) > 0)
+        std::ranges::contains(edited.declared().members, name, &lang::MemberRules::successor))
         refuse("conversion_open", "The type of this column is changing. Finish that first.");
 }
 

@@ -21,7 +21,7 @@ bool is_reserved_name(const std::string& name) {
         "check",        "contract", "create",  "erase",  "erased",  "height",   "key",  "none",
         "organisation", "owner",    "private", "record", "removed", "revision", "time", "today",
         "utc_offset",   "update",   "version", "view",   "labels",  "reason",   "now"};
-    return lang::is_keyword(name) || std::ranges::count(kWords, name) > 0 ||
+    return lang::is_keyword(name) || std::ranges::contains(kWords, name) ||
            contract::is_protocol_collection(name);
 }
 

@@ -148,7 +148,7 @@ class Proposer {
         const auto chosen = choices_of(sheet).of(index);
         ProposedColumn column;
         auto& member = column.member;
-        member.is_key = std::ranges::count(sheets_[sheet].key, index) > 0;
+        member.is_key = std::ranges::contains(sheets_[sheet].key, index);
         member.label = make_label(chosen.label.empty() ? survey.header : chosen.label);
         if (index == surveys_[sheet].heading_column && chosen.label.empty() &&
             !make_label(choices_.heading_label).empty())
@@ -194,7 +194,7 @@ class Proposer {
         const auto ask = [&](const char* code, const char* option, const char* what,
                              const std::vector<tables::Question::Choice>& choices) {
             if (choices.empty() ||
-                std::ranges::count(questions, option, &tables::Question::option) > 0)
+                std::ranges::contains(questions, option, &tables::Question::option))
                 return;
             questions.push_back(
                 {{code,

@@ -36,14 +36,14 @@ std::vector<std::string> list_title_members(const ProposedSheet& sheet) {
         if (column.names_rows) names.push_back(column.member.name);
     if (!names.empty()) return names;
     for (const auto* member : texts)
-        if (std::ranges::count(kNames, member->name) > 0 && names.size() < kTitleNamesMax)
+        if (std::ranges::contains(kNames, member->name) && names.size() < kTitleNamesMax)
             names.push_back(member->name);
     if (!names.empty()) return names;
     for (const auto* member : texts)
         if (member->name.ends_with("name")) return {member->name};
     if (sheet.number && sheet.columns.size() == 1 && !texts.empty()) return {texts[0]->name};
     for (const auto& column : sheet.columns)
-        if (std::ranges::count(texts, &column.member) > 0 && !column.member.is_private &&
+        if (std::ranges::contains(texts, &column.member) && !column.member.is_private &&
             !column.has_blanks && sheet.key.size() <= 1)
             return {column.member.name};
     return {};

@@ -48,14 +48,14 @@ bool may_be_secret(const EditedCollection& edited, const Member& member, const s
     if (!member.is_private || member.kind == Kind::boolean) return false;
     if (member.kind == Kind::integer || member.kind == Kind::decimal)
         return value.find_first_not_of("0.") != std::string::npos;
-    if (member.name.contains('.')) return std::ranges::count(member.choices, value) == 0;
+    if (member.name.contains('.')) return !std::ranges::contains(member.choices, value);
     // The declaration has the choices of a member, and the texts that a formula can give.
     const auto [first, last] = edited.find_member(member.name);
     for (auto index = first; index < last; ++index)
         if (const auto& token = edited.text().at(index);
             token.kind == lang::Token::Kind::text && token.text == value)
             return false;
-    return std::ranges::count(member.choices, value) == 0;
+    return !std::ranges::contains(member.choices, value);
 }
 
 /// Whether the condition is a limit for a derived number, as in "the balance is at least 100".
@@ -136,9 +136,9 @@ std::string write_view_options(const EditedCollection& edited, const AddView& vi
 /// Views and forms share their names, because both can have an address below /published/.
 std::string require_free_name(const lang::File& file, const std::string& written) {
     auto name = require_label(written);
-    if (std::ranges::count(file.views, name, &lang::View::name) > 0)
+    if (std::ranges::contains(file.views, name, &lang::View::name))
         refuse("view_taken", "Another view is called " + name + ". Choose another name.");
-    if (std::ranges::count(file.forms, name, &lang::Form::name) > 0)
+    if (std::ranges::contains(file.forms, name, &lang::Form::name))
         refuse("form_taken", "A form is called " + name + ". Choose another name.");
     return name;
 }

@@ -275,7 +275,7 @@ class DocumentWriter {
 
     void add_write(const Table& table, Verb verb, const std::string& name, Operation operation) {
         const auto action = name_action(state_, table, verb);
-        if (std::ranges::count(actions_, action) == 0) return;
+        if (!std::ranges::contains(actions_, action)) return;
         const auto fields = find_action(state_, action);
         for (auto& parameter : describe_consent(fields))
             operation.parameters.push_back(std::move(parameter));

@@ -103,7 +103,7 @@ std::optional<Json> Submitter::exclude_attempts() {
     auto winner = wait_until_final(call_.wallet() + '@' + std::to_string(seq));
     if (!winner) return std::nullopt;
     const auto id = client::text_of(*winner, "id");
-    if (std::ranges::count(attempts_, id, &client::SignedAttempt::id) > 0) return winner;
+    if (std::ranges::contains(attempts_, id, &client::SignedAttempt::id)) return winner;
     attempts_.clear();
     return std::nullopt;
 }

@@ -212,7 +212,7 @@ std::map<std::string, std::string> TrailCopier::list_last_transactions() const {
     auto transactions = last_transactions_;
     std::erase_if(transactions, [this](const auto& one) {
         return one.second.empty() ||
-               std::ranges::count(foreign_transactions_, std::hash<std::string>{}(one.second)) > 0;
+               std::ranges::contains(foreign_transactions_, std::hash<std::string>{}(one.second));
     });
     return transactions;
 }

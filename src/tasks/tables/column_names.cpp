@@ -108,7 +108,7 @@ void ColumnNames::add(const std::string& folded, int rank, const std::string& pa
     if (folded.empty()) return;
     auto& meaning = meanings_[folded];
     if (rank > meaning.rank) meaning = {rank};
-    if (rank == meaning.rank && std::ranges::count(meaning.paths, path) == 0)
+    if (rank == meaning.rank && !std::ranges::contains(meaning.paths, path))
         meaning.paths.push_back(path);
 }
 
@@ -136,9 +136,9 @@ NamePart find_name_part(std::string_view name) {
     for (auto folded : {text::fold_name(name), fold_without_hint(name)}) {
         for (const auto& person : templates::list_person_words())
             if (folded.starts_with(person)) folded.erase(0, person.size());
-        if (std::ranges::count(kGiven, folded) > 0) return NamePart::given;
-        if (std::ranges::count(kMiddle, folded) > 0) return NamePart::middle;
-        if (std::ranges::count(kFamily, folded) > 0) return NamePart::family;
+        if (std::ranges::contains(kGiven, folded)) return NamePart::given;
+        if (std::ranges::contains(kMiddle, folded)) return NamePart::middle;
+        if (std::ranges::contains(kFamily, folded)) return NamePart::family;
     }
     return NamePart::none;
 }

@@ -119,7 +119,7 @@ void merge_frequent_warnings(std::vector<ImportRow>& rows) {
     std::map<std::pair<std::string, std::optional<std::size_t>>, std::int64_t> counts;
     for (const auto& row : rows)
         for (const auto& warning : row.warnings)
-            if (std::ranges::count(kColumnCodes, warning.code) > 0)
+            if (std::ranges::contains(kColumnCodes, warning.code))
                 ++counts[{warning.code, warning.column}];
     std::erase_if(counts, [](const auto& one) { return one.second <= kSeparateWarningsMax; });
     for (auto& row : rows)
@@ -171,7 +171,7 @@ ImportFile::ImportFile(ChosenSheet chosen, const client::ArgumentFields& fields,
     survey_columns(clock);
     for (const auto& source : sources_)
         for (const auto column : source.columns)
-            if (std::ranges::count(sheet_.hidden_columns, column) > 0)
+            if (std::ranges::contains(sheet_.hidden_columns, column))
                 notes_.push_back(
                     {header_row(),
                      source.reader.make_remark("hidden_column", "comes from a hidden column.")});

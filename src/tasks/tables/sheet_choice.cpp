@@ -86,7 +86,7 @@ bool find_fitting_sheet(std::string_view bytes, const client::ArgumentFields& fi
 bool is_report(const sheets::Sheet& sheet) {
     return sheet.sheets.size() == 2 && sheet.sheets[0].name == sheet.name &&
            is_totals_sheet(sheet.sheets[1].name) && !sheet.rows.empty() &&
-           std::ranges::count(sheet.rows[0].to_texts(), registers::kRevisionArgument) > 0;
+           std::ranges::contains(sheet.rows[0].to_texts(), registers::kRevisionArgument);
 }
 
 }  // namespace

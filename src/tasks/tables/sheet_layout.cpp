@@ -72,7 +72,7 @@ bool is_column_hint(const std::string& cell) {
     constexpr std::array kHints{"required", "optional", "text",     "number",  "date",
                                 "yyyymmdd", "ddmmyyyy", "mmddyyyy", "ttmmjjjj"};
     return (cell.starts_with('(') && cell.ends_with(')')) ||
-           std::ranges::count(kHints, text::fold_name(cell)) > 0;
+           std::ranges::contains(kHints, text::fold_name(cell));
 }
 
 bool requires_only_key(const client::ArgumentFields& fields) {
@@ -295,7 +295,7 @@ bool SheetLayout::is_other_header(std::vector<std::string> cells) const {
 void SheetLayout::require_usual_columns() {
     if (!requires_only_key(columns_.fields())) return;
     for (const auto column : usual_columns_)
-        if (!columns_.paths()[column].empty() && std::ranges::count(required_columns_, column) == 0)
+        if (!columns_.paths()[column].empty() && !std::ranges::contains(required_columns_, column))
             required_columns_.push_back(column);
 }
 
@@ -365,7 +365,7 @@ void SheetLayout::allow_trailing_separators() {
     if (last == nullptr) return;
     const Json* type = last->schema.find("type");
     const bool is_filled =
-        last->is_required || std::ranges::count(required_columns_, columns_.paths().size() - 1) > 0;
+        last->is_required || std::ranges::contains(required_columns_, columns_.paths().size() - 1);
     if (!is_filled && !last->is_date() && type != nullptr && *type == Json{"string"}) return;
     const auto size = sheet_.rows[body_[0]].size();
     if (std::ranges::all_of(body_, [&](auto index) { return sheet_.rows[index].size() == size; }))

@@ -183,7 +183,7 @@ bool run_switch_required(const Step& step) {
 bool run_take_right(const Step& step) {
     auto& [model, story, product] = step.world;
     auto& columns = model.declared.columns;
-    if (std::ranges::count(columns, Opening::trainee, &Column::opening) == 0) return false;
+    if (!std::ranges::contains(columns, Opening::trainee, &Column::opening)) return false;
     story.emplace_back("the admin takes the right of trainees away");
     product.edit(design::SetRight{.verb = "read", .roles = {"trainee"}, .is_given = false});
     for (auto& column : columns)

@@ -101,7 +101,7 @@ class ProposalCommand {
             choices_.retired = design::request_retired_names(asked);
         }
         for (const auto& sheet : options_.sheets)
-            if (std::ranges::count(surveys_, sheet, &design::SheetSurvey::name) == 0)
+            if (!std::ranges::contains(surveys_, sheet, &design::SheetSurvey::name))
                 throw UsageError{"The file has no sheet " + sheet +
                                  ". Correct --sheet, or choose cells with --range."};
         if (surveys_.front().name.empty()) choose_sheet(0).label = name_file();  // CSV

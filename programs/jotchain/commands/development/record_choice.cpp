@@ -45,7 +45,7 @@ void check_named_tables(const char* option, const std::vector<std::string>& valu
                 fmt::format("The file has several sheets. Write --{} SHEET={}.", option, value)};
         const auto name = value.substr(0, equals);
         if (equals != std::string::npos &&
-            std::ranges::count(surveys, name, &design::SheetSurvey::name) == 0)
+            !std::ranges::contains(surveys, name, &design::SheetSurvey::name))
             throw client::UsageError{
                 fmt::format("The file has no sheet {}. Correct --{}.", name, option)};
     }

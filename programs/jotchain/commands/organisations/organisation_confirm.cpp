@@ -32,7 +32,7 @@ void submit_confirmation(const OrganisationConfirmOptions& options) {
     if (id.empty()) throw RefusedError{"Only the staff of an organisation can do this."};
     const auto before = request_appointment(node, id, number);
     if (flag_of(before, "confirmed") ||
-        std::ranges::count(texts_of(before, "nodes"), text_of(wallet, "id")) > 0)
+        std::ranges::contains(texts_of(before, "nodes"), text_of(wallet, "id")))
         throw RefusedError{"The appointment is confirmed already."};
     submit_actions(common, *signer,
                    {Json::object({{"action", "organisation.confirm"}, {"appointment", number}})});

@@ -112,7 +112,7 @@ void show_totals(const TotalsOptions& options) {
     if (members.empty()) {
         members = read_model::list_amounts(request_table(node, options.collection)->with_derived());
         std::erase_if(members, [&](const std::string& name) {
-            return !view.columns.empty() && std::ranges::count(view.columns, name) == 0;
+            return !view.columns.empty() && !std::ranges::contains(view.columns, name);
         });
     }
     auto parameters = fmt::format("&group={}&of={}", base::percent_encode(group),

@@ -136,7 +136,7 @@ os::Worker::Pause VoucherService::talk_to_members() {
     const std::scoped_lock lock{stored_->mutex};
     auto& file = stored_->file;
     std::erase_if(connections_, [&](const auto& one) {
-        return std::ranges::count(members, one.first, &swarm::ServiceChannel::Member::peer) == 0;
+        return !std::ranges::contains(members, one.first, &swarm::ServiceChannel::Member::peer);
     });
     for (const auto& [peer, wallet] : members) {
         auto& connection =

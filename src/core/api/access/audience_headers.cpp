@@ -40,7 +40,7 @@ std::string write_frame_policy(const std::vector<std::string>& origins) {
 }  // namespace
 
 bool is_cors_allowed(const Request& request, const std::vector<std::string>& cors_origins) {
-    return std::ranges::count(cors_origins, request.origin) > 0 &&
+    return std::ranges::contains(cors_origins, request.origin) &&
            request.audience() != Audience::members;
 }
 

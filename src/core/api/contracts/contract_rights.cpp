@@ -49,7 +49,7 @@ registers::Sentence name_holders(const std::string& role, const ledger::State& s
         if (collection != "wallets") return false;
         if (!text.contains(quoted)) return true;
         const auto wallet = base::parse_json(text).value();
-        if (std::ranges::count(loose::list_texts(wallet, "roles"), role) == 0) return true;
+        if (!std::ranges::contains(loose::list_texts(wallet, "roles"), role)) return true;
         names.push_back(names.size() == kNamedHoldersMax
                             ? "and more"
                             : fmt::format("{} ({})", loose::text_or_empty(wallet, "name"), id));

@@ -59,7 +59,7 @@ class DraftReader {
             loose::list_texts(head.find("retired") != nullptr ? Json{} : head, "parts");
         std::vector<Json> parts;
         for (const auto& id : loose::list_texts(payload_, "parts")) {
-            parts.push_back(std::ranges::count(kept, id) > 0
+            parts.push_back(std::ranges::contains(kept, id)
                                 ? ledger::find_part(state_, id).value()
                                 : read_upload(id, PartKind::description));
             for (const auto& [function, part] : loose::members_or_none(parts.back(), "functions"))

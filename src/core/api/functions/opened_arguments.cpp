@@ -20,7 +20,7 @@ namespace {
 bool adds_reader(const Json& earlier, const Json& params) {
     const auto known = registers::read_reader_sources(earlier);
     return std::ranges::any_of(registers::read_reader_sources(params), [&](const auto& source) {
-        return std::ranges::count(known, source) == 0;
+        return !std::ranges::contains(known, source);
     });
 }
 

@@ -82,7 +82,7 @@ std::optional<std::string> find_filter_mistake(const std::string& collection,
     const bool has_choices = !type.choices.empty() && (op == eq || op == ne || op == in);
     for (const auto& value : list_filter_values(filter).value_or(std::vector<std::string>{})) {
         if (auto mistake = find_value_mistake(name, type, value)) return mistake;
-        if (has_choices && table.is_declared && std::ranges::count(type.choices, value) == 0)
+        if (has_choices && table.is_declared && !std::ranges::contains(type.choices, value))
             return fmt::format("`{}` is never `{}`.{}", name, value,
                                suggest_one_of(value, type.choices));
     }
@@ -114,7 +114,7 @@ std::optional<std::string> find_condition_value(const Condition& condition,
 std::optional<Condition> bind_comparison(const Condition& condition,
                                          const std::optional<std::string>& value) {
     if (!value || condition.variable == Variable::invalid ||
-        (std::ranges::count(kComparisons, condition.op) == 0 && condition.op != Operator::revoked))
+        (!std::ranges::contains(kComparisons, condition.op) && condition.op != Operator::revoked))
         return std::nullopt;
     Condition bound{condition.column, condition.op, *value};
     return find_form_mistake(bound) ? std::nullopt : std::optional{std::move(bound)};

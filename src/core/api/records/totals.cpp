@@ -34,7 +34,7 @@ std::vector<std::string> take_totalled_members(ListParameters& parameters) {
         std::string name{part.begin(), part.end()};
         if (name.empty() || std::ranges::any_of(name, [](char c) { return c <= ' ' || c > '~'; }))
             parameters.report("`of` must be names of members with commas between them.");
-        if (std::ranges::count(members, name) == 0) members.push_back(std::move(name));
+        if (!std::ranges::contains(members, name)) members.push_back(std::move(name));
     }
     return members;
 }
@@ -70,7 +70,7 @@ Json reveal_group_value(const GroupTotals& group, const std::string& collection,
 std::vector<std::string> add_replaced_members(std::vector<std::string> members,
                                               const registers::Table& description) {
     for (const auto& [column, old] : description.lineage.replaced)
-        if (std::ranges::count(members, column) > 0 && std::ranges::count(members, old) == 0)
+        if (std::ranges::contains(members, column) && !std::ranges::contains(members, old))
             members.push_back(old);
     return members;
 }

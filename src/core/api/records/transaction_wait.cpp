@@ -76,7 +76,7 @@ bool is_wait_over(const engine::View& view, const base::EntryId& id, WaitGoal go
     const auto* position = view.tip->find_entry(id);
     if (position == nullptr)
         return view.pending.find(id.hash) == nullptr &&
-               std::ranges::count(*view.lost, id, &engine::LostTransaction::id) > 0;
+               std::ranges::contains(*view.lost, id, &engine::LostTransaction::id);
     if (position->height <= view.final->height()) return true;
     if (goal == WaitGoal::final) return false;
     const auto& block = *view.tip->ancestor(position->height);

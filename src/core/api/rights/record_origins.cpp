@@ -113,8 +113,7 @@ void RecordOrigins::add_origins(const TableRights& columns, const Json& record,
 
 std::optional<std::size_t> RecordOrigins::find_column(const ledger::PrivateValue& value) const {
     const auto found = origins_.find(value.digest);
-    if (found == origins_.end() ||
-        std::ranges::count(found->second.writers, value.transaction) == 0)
+    if (found == origins_.end() || !std::ranges::contains(found->second.writers, value.transaction))
         return std::nullopt;
     return found->second.column;
 }

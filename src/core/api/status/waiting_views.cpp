@@ -41,7 +41,7 @@ std::vector<AttentionView> list_attention_views(const ledger::State& state,
             if (views.size() < kAttentionViewsMax && !contract->is_retired &&
                 declared.needs_attention && contract->find_table(view.collection) != nullptr &&
                 (!wallet || declared.is_meant_for(wallet->roles)) &&
-                std::ranges::count(views, view) == 0)
+                !std::ranges::contains(views, view))
                 views.push_back(std::move(view));
         }
     return views;

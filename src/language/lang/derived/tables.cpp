@@ -59,7 +59,7 @@ int read_rounding_digits(const Term& call) {
 
 TermType infer_term_type(const Term& term) {
     const auto is_any = [&](std::initializer_list<Operation> operations) {
-        return std::ranges::count(operations, term.operation) > 0;
+        return std::ranges::contains(operations, term.operation);
     };
     const auto kind = find_result_kind(term);
     if (is_any({Operation::floor, Operation::add_months, Operation::year, Operation::month,

@@ -95,7 +95,7 @@ TEST(SourceCuts, an_edit_changes_at_most_two_parts) {
     for (const char* place : {"// line 0 ", "// line 5000 ", "// line 9999 "}) {
         auto edited = source;
         edited.insert(edited.find(place), "// a new line\n");
-        const auto is_new = [&](auto text) { return std::ranges::count(before, text) == 0; };
+        const auto is_new = [&](auto text) { return !std::ranges::contains(before, text); };
         EXPECT_LE(std::ranges::count_if(cut_source(edited), is_new), 2) << place;
     }
 }

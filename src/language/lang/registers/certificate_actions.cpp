@@ -186,7 +186,7 @@ class CertificateWriter {
                   {"ISSUERS", issuers},
                   {"SETTERS", is_owned ? issuers : "admin"},
                   {"PUBLISHERS",
-                   issuers + (std::ranges::count(roles, "publisher") > 0 ? "" : ", publisher")}};
+                   issuers + (std::ranges::contains(roles, "publisher") ? "" : ", publisher")}};
         words_["IS_MISSING"] = write_refusal(kRecordMissing, {{fill("$NOUN "), "record"}});
         words_["IS_FOREIGN"] = write_refusal(kRecordForeign, {{fill("$NOUN")}});
         words_["SITE"] = fill("$SITES[$KEY]");

@@ -111,14 +111,14 @@ class ShownFormulaWriter {
                 return Json::Array{Json{"cell"}, restate(*derived->formula, scope)};
         walk_term(term, [this](const Term& part) {
             if (part.operation == Operation::column &&
-                std::ranges::count(find_named(part.collection).declared.value().members, part.text,
-                                   &MemberRules::successor) > 0)
+                std::ranges::contains(find_named(part.collection).declared.value().members,
+                                      part.text, &MemberRules::successor))
                 awaits_conversion_ = true;
         });
         const auto path = write_term(term);
         const auto shown =
             base::loose::list_texts(scope == Scope::row ? rows_ : described_, "show");
-        if (!awaits_conversion_ && std::ranges::count(shown, path) == 0)
+        if (!awaits_conversion_ && !std::ranges::contains(shown, path))
             refuse("it does not show the input " + quoted(path),
                    "the check page computes the result from the shown values");
         return Json::Array{Json{term.type.is(TermType::Kind::text) ? "text" : "number"},

@@ -109,7 +109,7 @@ class CertificateDescriber {
         if (!certificate_.rows || path.size() > 1 ||
             find_derived(collection_, name.text) == nullptr)
             return add_shown(path, collection_, shown_);
-        if (std::ranges::count(derived_, name.text, &Token::text) > 0)
+        if (std::ranges::contains(derived_, name.text, &Token::text))
             throw Diagnostic{name.position, quoted(name.text) + " is shown twice", ""};
         derived_.push_back(name);
     }
@@ -153,7 +153,7 @@ class CertificateDescriber {
         Json::Array paths;
         for (const auto place : rows.fallbacks) {
             if (is_private(rows.shown[place - 1]) || is_private(rows.shown[place]) ||
-                std::ranges::count(rows.fallbacks, place - 1) > 0)
+                std::ranges::contains(rows.fallbacks, place - 1))
                 throw Diagnostic{rows.shown[place].front().position,
                                  "`or` must join two public members",
                                  "write `credits or course.credits`"};
@@ -170,7 +170,7 @@ class CertificateDescriber {
             check_reference(path, type);
             name += '.' + path.back().text;
         }
-        if (std::ranges::count(shown, Json{name}) > 0)
+        if (std::ranges::contains(shown, Json{name}))
             throw Diagnostic{path.back().position, quoted(name) + " is shown twice", ""};
         if (shown.size() == kShownMembersMax)
             throw Diagnostic{path.back().position, "a certificate can show at most 64 members", ""};
@@ -178,7 +178,7 @@ class CertificateDescriber {
     }
 
     [[nodiscard]] bool is_shown(const std::string& name) const {
-        return std::ranges::count(shown_, Json{name}) > 0;
+        return std::ranges::contains(shown_, Json{name});
     }
 
     /// A public date is always shown, so that a change of it makes the certificate out of date.  A

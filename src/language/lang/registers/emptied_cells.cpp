@@ -43,7 +43,7 @@ class PrivateMemberUses {
     void add_warnings(std::vector<Diagnostic>& warnings) const {
         for (const auto& [position, name] : tested_)
             if (!handled_.contains(name) && warnings.size() < kDiagnosticsMax &&
-                std::ranges::count(warnings, position, &Diagnostic::position) == 0)
+                !std::ranges::contains(warnings, position, &Diagnostic::position))
                 warnings.push_back({position,
                                     "`exists` stays true after the private value " + quoted(name) +
                                         " was emptied or erased",
@@ -95,7 +95,7 @@ bool makes_column_required(const Condition& check, const Declaration& declared) 
     const auto& tokens = check.tokens;
     return tokens.size() >= 4 && tokens[0].text == "exists" &&
            (tokens.size() == 4 ||
-            std::ranges::count(declared.members, tokens[2].text, &MemberRules::successor) > 0);
+            std::ranges::contains(declared.members, tokens[2].text, &MemberRules::successor));
 }
 
 }  // namespace

@@ -18,7 +18,7 @@ namespace lang {
 namespace {
 
 bool declares_function(const File& file, const std::string& name) {
-    return std::ranges::count(file.functions, name, &Function::name) > 0;
+    return std::ranges::contains(file.functions, name, &Function::name);
 }
 
 /// A function of the contract may look at the caller too.
@@ -126,7 +126,7 @@ std::optional<Right> derive_erase_right(const Collection& collection, const File
     };
     if (std::ranges::all_of(rights, takes_no_values) || collection.declared->history ||
         list_erasable_members(collection, file).empty() ||
-        std::ranges::count(rights, "erase", &Right::verb) > 0 ||
+        std::ranges::contains(rights, "erase", &Right::verb) ||
         declares_function(file, "erase_" + collection.declared->singular))
         return std::nullopt;
     const Right* model = find_erase_model(collection, file);

@@ -79,7 +79,7 @@ class FaultSearch {
     }
 
     void check_any_owner(Position position, const std::vector<std::string>& roles) {
-        if (!roles.empty() && std::ranges::count(roles, "admin") == 0) return;
+        if (!roles.empty() && !std::ranges::contains(roles, "admin")) return;
         add(Kind::any_owner_without_role, position,
             fmt::format("`for any owner` lets {} change the records of all organisations",
                         roles.empty() ? "every wallet" : "one admin alone"),
@@ -134,7 +134,7 @@ class FaultSearch {
                 fmt::format(fmt::runtime(problem), name_record(collection)));
         };
         const auto has_right = [&](const char* verb) {
-            return std::ranges::count(rights, verb, &Right::verb) > 0;
+            return std::ranges::contains(rights, verb, &Right::verb);
         };
         if (has_right("update") && has_right("delete"))
             add_old("an outdated update can change a new {} that has the key of a deleted one");

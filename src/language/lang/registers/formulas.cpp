@@ -78,7 +78,7 @@ class FormulaResolver {
             if (member.formula) check_formula(member);
         const auto ordered = order_formulas(collection_);
         for (const auto& member : collection_.declared->members)
-            if (member.formula && std::ranges::count(ordered, &member) == 0)
+            if (member.formula && !std::ranges::contains(ordered, &member))
                 throw Diagnostic{member.position,
                                  "formulas that use each other leave " + quoted(member.name) +
                                      " without a value",
@@ -102,7 +102,7 @@ class FormulaResolver {
             const bool begins_value =
                 i == 0 || (tokens[i - 1].kind == Token::Kind::symbol && tokens[i - 1].text != "." &&
                            tokens[i - 1].text != ")");
-            if (std::ranges::count(uses, i) > 0)
+            if (std::ranges::contains(uses, i))
                 check_input(tokens[i]);
             else if (tokens[i].kind == Token::Kind::name && begins_value)
                 resolve_name(tokens[i], i + 1 < tokens.size() && tokens[i + 1].text == "(");
@@ -129,8 +129,8 @@ class FormulaResolver {
     void resolve_name(Token& name, bool is_call) const {
         if (name.text == "true" || name.text == "false") return;
         if (is_call) {
-            if (std::ranges::count(kFormulaFunctions, name.text) > 0 &&
-                std::ranges::count(file_.functions, name.text, &Function::name) == 0)
+            if (std::ranges::contains(kFormulaFunctions, name.text) &&
+                !std::ranges::contains(file_.functions, name.text, &Function::name))
                 return;
             throw Diagnostic{name.position, "a formula cannot call " + quoted(name.text),
                              fmt::format("it can call the built-in functions {}",
@@ -310,8 +310,8 @@ bool can_precede_formulas(const Condition& check, const Collection& collection, 
     };
     const auto reads_records = [&](const Token& token) {
         return token.kind == Token::Kind::name &&
-               (std::ranges::count(file.collections, token.text, &Collection::name) > 0 ||
-                std::ranges::count(file.functions, token.text, &Function::name) > 0);
+               (std::ranges::contains(file.collections, token.text, &Collection::name) ||
+                std::ranges::contains(file.functions, token.text, &Function::name));
     };
     return std::ranges::all_of(list_used_members(check, collection), is_given) &&
            std::ranges::none_of(check.tokens, reads_records);

@@ -47,8 +47,8 @@ bool has_kind(const Expr& literal, const Type& type) {
 
 bool is_literal(const Expr& expr) {
     using enum Expr::Kind;
-    return std::ranges::count(std::array{integer, text, boolean, date, decimal, list, object},
-                              expr.kind) > 0;
+    return std::ranges::contains(std::array{integer, text, boolean, date, decimal, list, object},
+                                 expr.kind);
 }
 
 std::optional<Diagnostic> find_broken_limit(const Expr& literal, const Type& type) {
@@ -60,7 +60,7 @@ std::optional<Diagnostic> find_broken_limit(const Expr& literal, const Type& typ
     }
     if (!type.limits) return std::nullopt;
     const auto& [min, max, choices, target, ref_owner] = *type.limits;
-    if (!choices.empty() && std::ranges::find(choices, literal.text) == choices.end()) {
+    if (!choices.empty() && !std::ranges::contains(choices, literal.text)) {
         const auto hint = suggest_name(literal.text, choices);
         return Diagnostic{
             literal.position, quoted(literal.text) + " is not one of the allowed values",
@@ -88,7 +88,7 @@ std::optional<Diagnostic> find_member_misfit(const Expr& object, const Type& typ
     }
     for (const Field& field : *type.fields)
         if (is_whole && first == 0 && !field.optional &&
-            std::ranges::count(object.names, field.name) == 0)
+            !std::ranges::contains(object.names, field.name))
             return Diagnostic{object.position, "member " + quoted(field.name) + " is missing", ""};
     return std::nullopt;
 }

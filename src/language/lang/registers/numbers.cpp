@@ -360,8 +360,8 @@ std::string name_number_check(const Collection& collection, const MemberRules& m
 
 bool gets_number(const Collection& collection, const MemberRules& member) {
     return member.number_pattern ||
-           (member.office_pattern && std::ranges::count(collection.declared.value().members,
-                                                        member.name, &MemberRules::successor) == 0);
+           (member.office_pattern && !std::ranges::contains(collection.declared.value().members,
+                                                            member.name, &MemberRules::successor));
 }
 
 void write_number_functions(Collection& collection, const File& file, SourceWriter& out) {
@@ -380,7 +380,7 @@ void write_skip_actions(const std::vector<Function>& functions, const File& file
         const auto name = "skip_" + collection.name + "_numbers";
         if (collection.numberer.empty() || collection.is_foreign ||
             actions >= limit_actions(file) || !contract::is_name(name) ||
-            std::ranges::count(functions, name, &Function::name) > 0)
+            std::ranges::contains(functions, name, &Function::name))
             continue;
         NumberWriter{collection, *find_number(collection), file, out}.write_skip(name);
         ++actions;

@@ -23,7 +23,7 @@ std::vector<std::string> read_listed_names(const File& file, std::string_view co
     for (const auto item : std::views::split(found->value.text, ',')) {
         std::string name{item.begin(), item.end()};
         name.erase(0, name.find_first_not_of(' '));
-        if (!contract::is_name(name) || std::ranges::count(names, name) > 0) return {};
+        if (!contract::is_name(name) || std::ranges::contains(names, name)) return {};
         names.push_back(std::move(name));
     }
     return names;
@@ -39,7 +39,7 @@ std::string RegisterOutline::write_constants() const {
 std::optional<RegisterOutline> read_outline(const File& file) {
     RegisterOutline outline{read_listed_names(file, kContractsConstant),
                             read_listed_names(file, kTablesConstant)};
-    if (std::ranges::count(outline.contracts, file.name) == 0 || outline.tables.empty())
+    if (!std::ranges::contains(outline.contracts, file.name) || outline.tables.empty())
         return std::nullopt;
     return outline;
 }

@@ -106,7 +106,7 @@ OrDiagnostic<Json::Array> describe_columns(const std::vector<Token>& members, co
     for (const Token& member : members) {
         if (const auto type = find_member_type(record, member); !type)
             return std::unexpected{type.error()};
-        if (std::ranges::count(columns, Json{member.text}) > 0)
+        if (std::ranges::contains(columns, Json{member.text}))
             return make_error(member.position, quoted(member.text) + " is shown twice");
         columns.emplace_back(member.text);
     }
@@ -229,7 +229,7 @@ OrDiagnostic<std::string> resolve_label(const Label& label, const File& file) {
         const Type outer = innermost_type(type);
         if (step.kind == Token::Kind::text) {
             const auto choices = outer.limits ? outer.limits->choices : std::vector<std::string>{};
-            if (std::ranges::count(choices, step.text) == 0)
+            if (!std::ranges::contains(choices, step.text))
                 return make_error(step.position,
                                   quoted(step.text) + " is not one of the allowed values",
                                   suggest_name(step.text, choices));
@@ -244,7 +244,7 @@ OrDiagnostic<std::string> resolve_label(const Label& label, const File& file) {
     }
     // The comment of a form is its introduction.
     const bool is_form = name.starts_with("view:") &&
-                         std::ranges::count(file.forms, label.path.front().text, &Form::name) > 0;
+                         std::ranges::contains(file.forms, label.path.front().text, &Form::name);
     if (!label.comment.empty() && !is_form && name.find_first_of(":=") != std::string::npos)
         return make_error(label.path.back().position,
                           "only a collection, a member, an action or a parameter has a comment");
@@ -268,7 +268,7 @@ Json describe_labels(const File& file, std::vector<Diagnostic>& diagnostics) {
         // A view can have the same name as a step.
         if (const Token& root = label.path.front();
             name && root.kind == Token::Kind::text &&
-            std::ranges::count(list_step_labels(file), root.text) > 0)
+            std::ranges::contains(list_step_labels(file), root.text))
             texts.set(escape_label_name("step:" + root.text), label.text);
     }
     auto all = Json::object();

@@ -19,7 +19,7 @@ void add_new_names(std::vector<std::string>& names, const std::vector<std::strin
 const MemberRules* find_column(const Collection& collection, const std::string& name) {
     const auto& members = collection.declared->members;
     const auto found = std::ranges::find_if(members, [&](const MemberRules& member) {
-        return member.name == name || std::ranges::count(member.former_names, name) > 0;
+        return member.name == name || std::ranges::contains(member.former_names, name);
     });
     if (found == members.end()) return nullptr;
     return found->successor.empty() ? &*found : find_rules(collection, found->successor);

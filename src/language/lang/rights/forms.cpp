@@ -43,7 +43,7 @@ std::optional<std::string_view> find_writing_obstacle(const Json& entry,
                                                       const std::string& column) {
     const auto is_in = [&](const char* part) {
         return loose::member_or_null(entry, part).find(column) != nullptr ||
-               std::ranges::count(loose::list_texts(entry, part), column) > 0;
+               std::ranges::contains(loose::list_texts(entry, part), column);
     };
     if (entry.find("singular") == nullptr ||
         loose::part_or_null(entry, {"schema", "properties", column}).is_null())
@@ -70,7 +70,7 @@ std::expected<Json, Diagnostic> describe_form(const Form& form, const File& file
                       "a form can fill only a collection that this contract declares",
                       "write `collection NAME { … }`");
     if (&*std::ranges::find(file.forms, form.name, &Form::name) != &form ||
-        std::ranges::count(file.views, form.name, &View::name) > 0)
+        std::ranges::contains(file.views, form.name, &View::name))
         return refuse(form.position, "each form and each view needs a name of its own");
     auto described = write_form_entry(form);
     if (const auto mistake = find_form_mistake(described))
@@ -81,7 +81,7 @@ std::expected<Json, Diagnostic> describe_form(const Form& form, const File& file
     const auto members = loose::list_texts(entry, "members");
     return refuse(column.position,
                   "a form cannot ask for " + quoted(column.text) + ", because " + mistake->obstacle,
-                  std::ranges::count(members, column.text) > 0 || column.text.contains('.')
+                  std::ranges::contains(members, column.text) || column.text.contains('.')
                       ? "leave it out"
                       : suggest_name(column.text, members));
 }

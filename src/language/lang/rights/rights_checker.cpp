@@ -191,7 +191,7 @@ class RightsChecker {
         states.push_back(step.to);
         std::set<std::string> named;
         for (const Token& state : states) {
-            if (std::ranges::count(type.limits->choices, state.text) == 0)
+            if (!std::ranges::contains(type.limits->choices, state.text))
                 return report(state.position,
                               quoted(state.text) + " is not one of the allowed values",
                               suggest_name(state.text, type.limits->choices));

@@ -32,7 +32,7 @@ bool holds_for_value(const Json& comparison, const Json& value) {
     const auto op = loose::text_or_empty(comparison, "op");
     const Json* other = comparison.find("value");
     if (other == nullptr) return false;
-    if (op == "in") return std::ranges::count(loose::items_or_none(*other), value) > 0;
+    if (op == "in") return std::ranges::contains(loose::items_or_none(*other), value);
     if (op == "empty") return *other == Json{false};
     return (op == "eq" && *other == value) || (op == "ne" && *other != value);
 }
@@ -237,7 +237,7 @@ std::optional<Diagnostic> find_self_grant(const Right& right, const Collection& 
             const auto readers = list_present_readers(read, is_own ? by_own_row : by_other_row);
             for (const auto& role : read.right->roles)
                 if (!readers.contains(role) &&
-                    (right.roles.empty() || std::ranges::count(right.roles, role) > 0))
+                    (right.roles.empty() || std::ranges::contains(right.roles, role)))
                     return describe_self_grant(role, *read.right, right, *gained);
         }
     return std::nullopt;

@@ -35,7 +35,7 @@ std::vector<FormulaColumn> list_formula_columns(const Table& table) {
         const auto as_term = lang::parse_term(name);
         auto formula = lang::parse_term(one.formula);
         if (!formula || !as_term || as_term->operation != Operation::column ||
-            as_term->text != name || std::ranges::count(columns, name, &FormulaColumn::name) > 0)
+            as_term->text != name || std::ranges::contains(columns, name, &FormulaColumn::name))
             continue;
         columns.push_back({.name = name,
                            .type = to_term_type(one.type),
@@ -74,7 +74,7 @@ class DerivedPlanner {
 
   private:
     static void add_once(std::vector<std::size_t>& list, std::size_t index) {
-        if (std::ranges::count(list, index) == 0) list.push_back(index);
+        if (!std::ranges::contains(list, index)) list.push_back(index);
     }
 
     void add_column(const std::string& collection, const FormulaColumn& column) {

@@ -101,11 +101,11 @@ std::vector<std::string> CollectionHistory::compare_with_functions(const LaterCo
             const auto version = read_version(current);
             const auto function =
                 read_record(state_, {"functions", fmt::format("{}@{}", name, version)});
-            if (std::ranges::count(loose::list_texts(function, "collections"), later.table.name) ==
-                0)
+            if (!std::ranges::contains(loose::list_texts(function, "collections"),
+                                       later.table.name))
                 continue;
             const auto* table = find_written_tables(name, version).find_table(later.table.name);
-            if (table == nullptr || std::ranges::count(compared, table->spelling) > 0) continue;
+            if (table == nullptr || std::ranges::contains(compared, table->spelling)) continue;
             compared.push_back(table->spelling);
             const auto origin = fmt::format("version {} of the function {}", version, name);
             for (auto& hazard : find_record_hazards({*table, origin}, later))

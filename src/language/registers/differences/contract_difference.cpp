@@ -206,7 +206,7 @@ class ContractComparison {
         LaterCollection later{table};
         for (const auto& [action, function] : actions_)
             if (later_.action(action).is_for_any_owner &&
-                std::ranges::count(loose::list_texts(*function, "collections"), table.name) > 0)
+                std::ranges::contains(loose::list_texts(*function, "collections"), table.name))
                 later.has_action_for_any_owner = true;
         for (const auto& hazard : history_.find_hazards(name_, later))
             result_.add_hazard(make_english_sentence(hazard));
@@ -225,8 +225,8 @@ class ContractComparison {
             take_from_contract(make_sentence({"object.collection", "the table {}"}, name),
                                old->contract);
         const auto uses = [&](const auto& function) {
-            return std::ranges::count(loose::list_texts(function.second.record, "collections"),
-                                      name) > 0;
+            return std::ranges::contains(loose::list_texts(function.second.record, "collections"),
+                                         name);
         };
         if (!old && std::ranges::any_of(registered_, uses))
             say_takeover({"takeover.collection", "It takes over the table {} with its records."},

@@ -157,7 +157,7 @@ struct ColumnVersion {
                                                                : Json{}),
           other_default(column.default_value == stored_default ? Json{} : column.default_value),
           successor{table.lineage.find_successor(name)},
-          is_initial{std::ranges::count(table.initial, name) > 0} {}
+          is_initial{std::ranges::contains(table.initial, name)} {}
 
     Column column;
     Json stored_default;
@@ -294,9 +294,9 @@ std::vector<Sentence> describe_list_change(const std::string& subject,
                                            Wording if_removed, ContractDifference& result) {
     std::vector<Sentence> added;
     for (const auto& text : before)
-        if (std::ranges::count(after, text) == 0) result.say(if_removed, subject, text);
+        if (!std::ranges::contains(after, text)) result.say(if_removed, subject, text);
     for (const auto& text : after)
-        if (std::ranges::count(before, text) == 0)
+        if (!std::ranges::contains(before, text))
             added.push_back(make_sentence(if_added, subject, text));
     result.sentences.insert(result.sentences.end(), added.begin(), added.end());
     return added;

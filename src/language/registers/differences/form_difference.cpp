@@ -60,7 +60,7 @@ void describe_form_changes(const Register& before, const Register& after,
         announce_form(earlier == old.end() ? nullptr : &*earlier, form, result);
     }
     for (const auto& form : old)
-        if (std::ranges::count(forms, form.name, &Form::name) == 0)
+        if (!std::ranges::contains(forms, form.name, &Form::name))
             result.say({"form.removed", "The form {} is removed."}, base::quote_json(form.name));
 }
 

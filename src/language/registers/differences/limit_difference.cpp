@@ -34,7 +34,7 @@ std::string write_limit(const Json& limit) {
 void name_further_choices(Wording wording, const Sentence& subject, const Json& choices,
                           const Json& others, ContractDifference& result) {
     for (const Json& choice : loose::items_or_none(choices))
-        if (std::ranges::count(loose::items_or_none(others), choice) == 0)
+        if (!std::ranges::contains(loose::items_or_none(others), choice))
             result.say(wording, subject, base::write_json(choice));
 }
 

@@ -75,8 +75,7 @@ void describe_ended_offers(const ContractDraft& before, const ContractDraft& aft
                            ContractDifference& result) {
     const auto remaining = list_offers(*after.parsed);
     for (const auto& offer : list_offers(*before.parsed)) {
-        if (std::ranges::count(remaining, offer) == 0 || keeps_offer(before, after, offer))
-            continue;
+        if (!std::ranges::contains(remaining, offer) || keeps_offer(before, after, offer)) continue;
         result.say(offer.is_form ? Wording{"form.switched_off",
                                            "This version switches the form {} off, until a "
                                            "manager switches it on again."}

@@ -45,9 +45,9 @@ void describe_published_views(const Register& before, const Register& after,
     for (auto& view : old) view = names.rename(std::move(view));
     const auto& views = after.published_views;
     for (const auto& view : views)
-        if (std::ranges::count(old, view) == 0) announce_published_view(view, result);
+        if (!std::ranges::contains(old, view)) announce_published_view(view, result);
     for (const auto& view : old)
-        if (std::ranges::count(views, view.name, &PublishedView::name) == 0)
+        if (!std::ranges::contains(views, view.name, &PublishedView::name))
             result.say({"view.unpublished", "The view {} can no longer be published."},
                        base::quote_json(view.name));
 }

@@ -26,7 +26,7 @@ namespace {
 using MemberNames = std::vector<std::string>;
 
 bool is_among(const std::string& name, const MemberNames& names) {
-    return std::ranges::count(names, name) > 0;
+    return std::ranges::contains(names, name);
 }
 
 struct StoredMember {

@@ -36,7 +36,7 @@ bool has_wider_limits(const Json& before, const Json& after) {
     const auto* allowed = loose::member_or_null(after, "enum").array();
     if (const auto* choices = loose::member_or_null(before, "enum").array())
         return std::ranges::all_of(*choices, [&](const Json& choice) {
-            if (allowed != nullptr) return std::ranges::count(*allowed, choice) > 0;
+            if (allowed != nullptr) return std::ranges::contains(*allowed, choice);
             if (choice.string() == nullptr) return false;
             const auto length = static_cast<std::int64_t>(base::code_points(*choice.string()));
             return low <= length && length <= high;

@@ -181,7 +181,7 @@ void label_tables(const LabelReader& reader, Register& parsed) {
 void label_actions(const LabelReader& reader, Register& parsed) {
     for (const auto& name : reader.list_names("", "."))
         if (contract::is_name(name) && parsed.action(name).name.empty() &&
-            (parsed.find_table(name) == nullptr || std::ranges::count(parsed.functions, name) > 0))
+            (parsed.find_table(name) == nullptr || std::ranges::contains(parsed.functions, name)))
             parsed.actions.push_back({name});
     std::ranges::sort(parsed.actions, {}, &Action::name);
     for (auto& action : parsed.actions) {
@@ -214,7 +214,7 @@ std::map<std::string, Labels> parse_labels(const Json& contract) {
     std::map<std::string, Labels> labels;
     for (const auto& [language, texts] :
          loose::members_or_none(loose::part_or_null(contract, {"description", "labels"}))) {
-        if (std::ranges::count(kSettingLanguages, language) > 0) continue;
+        if (std::ranges::contains(kSettingLanguages, language)) continue;
         for (const auto& [subject, text] : loose::members_or_none(texts))
             if (text.string() != nullptr && !text.string()->empty())
                 labels[base::percent_decode(subject).value_or("")].by_language[language] =

@@ -122,7 +122,7 @@ std::optional<PublishedView> parse_published_view(const Json& item, const Regist
     if (!view) return std::nullopt;
     view->sort = loose::text_or_empty(item, "sort");
     // The order of an unpublished column would tell something about its values.
-    if (std::ranges::count(columns, view->sort.substr(view->sort.starts_with('-') ? 1 : 0)) == 0)
+    if (!std::ranges::contains(columns, view->sort.substr(view->sort.starts_with('-') ? 1 : 0)))
         view->sort = columns.front();
     return view;
 }
@@ -131,8 +131,8 @@ bool is_valid_form(const Json& item, const Json& contract, const Register& parse
     const auto name = loose::text_or_empty(item, "name");
     return !lang::find_form_mistake(item) &&
            !lang::find_column_mistake(item, loose::member_or_null(contract, "collections")) &&
-           std::ranges::count(parsed.views, name, &View::name) == 0 &&
-           std::ranges::count(parsed.forms, name, &Form::name) == 0;
+           !std::ranges::contains(parsed.views, name, &View::name) &&
+           !std::ranges::contains(parsed.forms, name, &Form::name);
 }
 
 }  // namespace
@@ -142,7 +142,7 @@ void add_offers(const Json& contract, Register& parsed) {
     auto& views = parsed.published_views;
     for (const Json& item : loose::items_or_none(loose::member_or_null(description, "views")))
         if (auto view = parse_published_view(item, parsed);
-            view && std::ranges::count(views, view->name, &PublishedView::name) == 0)
+            view && !std::ranges::contains(views, view->name, &PublishedView::name))
             views.push_back(std::move(*view));
     for (const Json& item : loose::items_or_none(loose::member_or_null(description, "forms")))
         if (is_valid_form(item, contract, parsed))

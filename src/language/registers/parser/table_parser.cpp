@@ -167,7 +167,7 @@ class ColumnRules {
     void apply(Column& column) const {
         const auto& path = column.path;
         column.presence = find_presence(path);
-        column.is_key = std::ranges::count(table_.key, path) > 0;
+        column.is_key = std::ranges::contains(table_.key, path);
         column.is_unique = lists("unique", path);
         column.is_askable = !lang::find_asking_obstacle(entry_, path);
         column.formula = loose::text_or_empty(loose::member_or_null(entry_, "computed"), path);
@@ -183,15 +183,15 @@ class ColumnRules {
         const auto retired = loose::list_texts(loose::part_or_null(entry_, {"retired", path}));
         for (const auto& value : column.type.choices)
             column.choices.push_back(
-                {.value = value, .is_retired = std::ranges::count(retired, value) > 0});
+                {.value = value, .is_retired = std::ranges::contains(retired, value)});
         sort_as_listed(column.parts, table_.order);
         for (auto& part : column.parts) apply(part);
     }
 
   private:
     [[nodiscard]] bool lists(const char* part, const std::string& path) const {
-        return std::ranges::count(loose::items_or_none(loose::member_or_null(entry_, part)),
-                                  Json{path}) > 0;
+        return std::ranges::contains(loose::items_or_none(loose::member_or_null(entry_, part)),
+                                     Json{path});
     }
 
     [[nodiscard]] Presence find_presence(const std::string& path) const {
@@ -211,11 +211,11 @@ class ColumnRules {
         if (column.is_key ? table_.number_pattern.has_value()
                           : column.number_pattern && table_.lineage.find_replaced(path).empty())
             return Origin::numbered;
-        if (std::ranges::count(table_.sign_offs, path, &SignOff::name) > 0) return Origin::sign_off;
+        if (std::ranges::contains(table_.sign_offs, path, &SignOff::name)) return Origin::sign_off;
         if ((table_.is_declared && path == lang::kRevisionMember) ||
             (table_.is_owned && path == lang::kOwnerMember))
             return Origin::automatic;
-        return std::ranges::count(table_.initial, path) > 0 ? Origin::initial : Origin::entered;
+        return std::ranges::contains(table_.initial, path) ? Origin::initial : Origin::entered;
     }
 
     const Json& entry_;

@@ -179,7 +179,7 @@ os::Worker::Pause EncryptedFiles::run_round() {
     lock.unlock();
 
     for (const auto& fetch : before)
-        if (std::ranges::count(running_, fetch) == 0) fetch->attempt.reset();
+        if (!std::ranges::contains(running_, fetch)) fetch->attempt.reset();
     for (auto& event : refused) swarm_.report(std::move(event));
     bool is_busy = false;
     for (const auto& fetch : running_) {
@@ -245,7 +245,7 @@ std::optional<FileKey> EncryptedFiles::choose_key(const Fetch& fetch) const {
         const auto downloads_it = [&](const auto& other) {
             return other.second->torrent == key.torrent;
         };
-        if (std::ranges::count(fetch.tried, key) == 0 &&
+        if (!std::ranges::contains(fetch.tried, key) &&
             std::ranges::none_of(fetches_, downloads_it))
             return key;
     }

@@ -64,7 +64,7 @@ void EncryptedSeeds::stop() { worker_.stop(); }
 
 bool EncryptedSeeds::contains(const base::TorrentId& id) const {
     const std::scoped_lock lock{mutex_};
-    return std::ranges::count(wanted_ | std::views::values, id, &PlainFile::id) > 0;
+    return std::ranges::contains(wanted_ | std::views::values, id, &PlainFile::id);
 }
 
 bool EncryptedSeeds::is_encrypting(const base::TorrentId& id) const {

@@ -48,7 +48,7 @@ std::optional<std::string> find_agent_refusal(std::string_view signing_input) {
     const auto dot = signing_input.find('.');
     const Json header = parse_token_part(signing_input.substr(0, dot));
     const auto typ = loose::text_or_empty(header, "typ");
-    if (std::ranges::count(kUnreadTypes, typ) > 0) return std::nullopt;
+    if (std::ranges::contains(kUnreadTypes, typ)) return std::nullopt;
     if (typ != "transaction+jwt" && typ != "wallet+jwt") return "a token of this type";
     const Json payload = parse_token_part(signing_input.substr(dot + 1));
     if (payload.members() == nullptr) return "a token whose payload is not valid";

@@ -45,7 +45,7 @@ bool ContractChange::keeps_function(const std::string& name, const std::string& 
 
 void ContractChange::release_parts(const std::vector<std::string>& next) {
     for (const auto& [id, part] : parts_) {
-        if (is_in_use_ && std::ranges::count(next, id) > 0) continue;
+        if (is_in_use_ && std::ranges::contains(next, id)) continue;
         for (const auto& collection : *part.find("collections")->members())
             if (auto owner = find_collection_owner(changes_, collection.name).value();
                 owner.part == id) {

@@ -121,7 +121,7 @@ base::RuleResult<void> discard_parts(const Json& arguments, const TxContext& con
         const auto named = base::id_from_text<base::WalletId>(
             wallet->string() != nullptr ? *wallet->string() : "");
         if (!named) return Refusal{Fault::bad_arguments, "/wallet"};
-        if (std::ranges::count(wallets_with_role(changes, "admin"), *named) > 0)
+        if (std::ranges::contains(wallets_with_role(changes, "admin"), *named))
             return Refusal{Fault::missing_role, "`wallet` must not name an admin"};
         owner = *named;
     }

@@ -28,7 +28,7 @@ std::vector<Field::Choice> list_choices(const registers::Column& column, const W
         return {{"true", std::string{words.yes}}, {"false", std::string{words.no}}};
     std::vector<Field::Choice> choices;
     for (const auto& choice : column.choices)
-        if (!choice.is_retired && std::ranges::count(column.type.choices, choice.value) > 0)
+        if (!choice.is_retired && std::ranges::contains(column.type.choices, choice.value))
             choices.push_back(
                 {choice.value, choice.labels.choose(std::string{words.code}, choice.value)});
     return choices;
@@ -74,7 +74,7 @@ Questionnaire Questionnaire::make(const registers::Register& contract, const reg
 }
 
 bool Questionnaire::takes_files() const {
-    return std::ranges::count(fields, Control::file, &Field::control) > 0;
+    return std::ranges::contains(fields, Control::file, &Field::control);
 }
 
 Json Questionnaire::describe() const {

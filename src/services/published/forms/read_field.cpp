@@ -90,7 +90,7 @@ std::expected<Json, std::string> Field::read(const std::string& typed,
         return std::unexpected{std::string{words.bad_characters}};
     if (answer.empty() && is_required) return std::unexpected{std::string{words.missing}};
     if (answer.empty()) return Json{};
-    if (control == Control::choice && std::ranges::count(choices, answer, &Choice::value) == 0)
+    if (control == Control::choice && !std::ranges::contains(choices, answer, &Choice::value))
         return std::unexpected{std::string{words.bad_choice}};
     auto value = registers::read_value(type, schema, answer, make_form_locale(*this, words));
     if (!value) return std::unexpected{advise(*this, answer, value.error(), words)};

@@ -58,7 +58,7 @@ std::expected<std::optional<inbox::SentFile>, std::string> Field::read_file(
     if (sent == nullptr) return std::nullopt;
     const auto found = recognise_sent_file(sent->content);
     const bool is_allowed =
-        std::ranges::count(lang::kFormFileTypes, found) > 0 && file_limits.allows(found);
+        std::ranges::contains(lang::kFormFileTypes, found) && file_limits.allows(found);
     if (!is_allowed) return std::unexpected{std::string{words.bad_file}};
     if (std::cmp_greater(sent->content.size(), file_limits.bytes_max))
         return std::unexpected{std::string{words.large_file}};

@@ -80,7 +80,7 @@ bool follow_columns(const OfferedForm& offered, std::map<std::string, Value>& fi
     bool are_asked = true;
     for (auto& [name, value] : std::exchange(fields, {})) {
         const auto column = offered.contract->find_present_path(offered.form.collection, name);
-        if (std::ranges::count(offered.form.columns, column) == 0 ||
+        if (!std::ranges::contains(offered.form.columns, column) ||
             !fields.emplace(column, std::move(value)).second)
             are_asked = false;
     }

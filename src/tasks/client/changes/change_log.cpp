@@ -165,7 +165,7 @@ Json::Array list_reasons(const Json& change) {
     if (change.find("actions") == nullptr) return reasons;
     for (const auto& action : list_of(change, "actions"))
         if (const auto* reason = action.find("reason");
-            reason != nullptr && std::ranges::count(reasons, *reason) == 0)
+            reason != nullptr && !std::ranges::contains(reasons, *reason))
             reasons.push_back(*reason);
     return reasons;
 }

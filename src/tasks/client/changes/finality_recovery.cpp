@@ -92,7 +92,7 @@ std::vector<Json> plan_recovery(const FinalitySituation& now,
             "witness` removes a witness.",
             now.final, now.height, name)};
     std::vector<Json> actions;
-    if (std::ranges::count(witnesses, id) > 0) {
+    if (std::ranges::contains(witnesses, id)) {
         if (witnesses.size() == 1)
             throw RefusedError{name +
                                " is the only wallet with the role witness. First give the role to "

@@ -71,7 +71,7 @@ std::string organisation_of(const Json& answer) {
 }
 
 bool is_admin(const Json& wallet) {
-    return std::ranges::count(texts_of(wallet, "roles"), "admin") > 0;
+    return std::ranges::contains(texts_of(wallet, "roles"), "admin");
 }
 
 bool is_manager_of(const std::string& organisation, const Json& wallet) {
@@ -149,7 +149,7 @@ Json::Array create_organisation_actions(const Node& node, const std::string& id,
                                          {"roles", ledger::strings_to_json(roles)},
                                          {"token", token}}));
     auto unguarded = base::loose::list_texts(node.get("/v1/network"), "unguarded_roles");
-    std::erase_if(unguarded, [&](const auto& role) { return std::ranges::count(roles, role) > 0; });
+    std::erase_if(unguarded, [&](const auto& role) { return std::ranges::contains(roles, role); });
     if (!unguarded.empty()) actions.push_back(registers::make_role_guard(id, unguarded));
     return actions;
 }

@@ -95,7 +95,7 @@ void add_further_readers(Json& action, const std::vector<std::string>& further) 
     if (given != nullptr && given->array() == nullptr) return;  // sealing reports this
     auto readers = given != nullptr ? *given->array() : Json::Array{};
     for (const auto& id : further)
-        if (std::ranges::count(readers, Json{id}) == 0) readers.emplace_back(id);
+        if (!std::ranges::contains(readers, Json{id})) readers.emplace_back(id);
     action.set(kReadersArgument, std::move(readers));
 }
 

@@ -72,7 +72,7 @@ bool add_vouchers(const Node& node, Json& payload) {
     auto list = payload.find("vouchers") ? list_of(payload, "vouchers") : Json::Array{};
     const auto answer = request_vouchers(node, block.height);
     for (const auto& voucher : list_of(answer, "vouchers"))
-        if (list.size() < vouchers::kProofVouchersMax && std::ranges::count(list, voucher) == 0)
+        if (list.size() < vouchers::kProofVouchersMax && !std::ranges::contains(list, voucher))
             list.push_back(voucher);
     if (list.empty()) return false;
     if (const auto valid = vouchers::check_vouchers(list, block, {}); !valid)

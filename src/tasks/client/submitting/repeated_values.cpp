@@ -105,7 +105,7 @@ void omit_repeated_values(const ArgumentFields& update, const ListedRecord& reco
         const auto& column = record.cells.column(name);
         const bool is_repeated = column.is_private && column.cell && *column.cell == value &&
                                  !registers::requires_member(schema, name) &&
-                                 std::ranges::count(removed, name) == 0 &&
+                                 !std::ranges::contains(removed, name) &&
                                  keeps_value_readers(update, record, name, readers);
         if (!is_repeated) rest.set(name, value);
     }

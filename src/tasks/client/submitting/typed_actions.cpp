@@ -62,7 +62,7 @@ void warn_of_look_alike_keys(const Node& node, const ArgumentFields& fields, Pos
     std::vector<std::string> used;
     if (!matches.empty()) used = request_function_collections(node, fields.action());
     std::erase_if(matches, [&used](const KeyMatch& match) {
-        return !match.exists || std::ranges::count(used, match.collection) == 0;
+        return !match.exists || !std::ranges::contains(used, match.collection);
     });
     for (const auto& match : matches)
         if (match.key == match.text) keys.erase(match.text);

@@ -212,7 +212,7 @@ void survey_records(const sheets::Sheet& sheet, const NamedBlock& named, bool is
     if (named.borrowed_row != 0) cells.first_row = named.borrowed_row;
     const tables::Area area{sheet.rows, cells};
     if (choices.header_row != 0 &&
-        std::ranges::count(area.rows, choices.header_row, &sheets::Row::number) == 0)
+        !std::ranges::contains(area.rows, choices.header_row, &sheets::Row::number))
         throw tables::ImportError{
             {"bad_choice",
              fmt::format("The table has no cell in row {}. Correct --header-row.",

@@ -217,7 +217,7 @@ void survey_texts(ColumnSurvey& survey, FilledCells cells) {
             if (auto example = make_label(clean); std::ranges::count(survey.examples, example) == 0)
                 survey.examples.push_back(std::move(example));
         if (tables::has_line_break(cell.shown)) may_be_choice = false;
-        if (!may_be_choice || std::ranges::count(survey.choices, clean) > 0) continue;
+        if (!may_be_choice || std::ranges::contains(survey.choices, clean)) continue;
         survey.choices.push_back(clean);
         may_be_choice = survey.choices.size() <= kChoicesMax && make_label(clean) == clean;
     }

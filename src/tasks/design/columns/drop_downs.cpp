@@ -199,7 +199,7 @@ std::vector<std::string> list_choices(const ColumnSurvey& column, bool is_public
     auto values = column.drop_down->values;
     if (!is_public) return values;
     for (const auto& value : column.choices)
-        if (std::ranges::count(values, value) == 0) values.push_back(value);
+        if (!std::ranges::contains(values, value)) values.push_back(value);
     const bool has_all = column.count(Kind::choice) == column.filled && can_be_choices(values);
     return has_all ? values : column.choices;
 }

@@ -36,7 +36,7 @@ std::vector<std::string> split_header(const std::string& header) {
 bool is_id_word(const std::string& word) {
     constexpr std::array kWords{"id",   "no",  "nr",   "number", "nummer", "numero",   "nomer",
                                 "code", "key", "isbn", "sku",    "ref",    "reference"};
-    return std::ranges::count(kWords, word) > 0;
+    return std::ranges::contains(kWords, word);
 }
 
 /// Whether two words differ at most by the ending of an English or German plural.
@@ -64,7 +64,7 @@ bool has_id_word(const std::string& header) {
 bool names_table(const std::string& header, const std::string& table) {
     constexpr std::array kFillers{"list", "liste", "register", "log", "table", "data", "name"};
     const auto is_filler = [&](const std::string& word) {
-        return word[0] <= '9' || std::ranges::count(kFillers, word) > 0;
+        return word[0] <= '9' || std::ranges::contains(kFillers, word);
     };
     auto words = split_header(header);
     while (words.size() > 1 && (is_id_word(words.back()) || is_filler(words.back())))

@@ -42,7 +42,7 @@ class KeyChooser {
         auto chosen = choices_.of(surveys_[index].name);
         bool is_affected = false;
         for (std::size_t column = 0; column < surveys_[index].columns.size(); ++column) {
-            const bool is_key = std::ranges::count(sheet.key, column) > 0;
+            const bool is_key = std::ranges::contains(sheet.key, column);
             // Before version 3, no running number can take its place.
             if (chosen.of(column).is_key || (is_key && !choices_.has_protocol_3) ||
                 !references_.clearly_refers({index, column}))

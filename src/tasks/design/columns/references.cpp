@@ -33,7 +33,7 @@ void References::set_targets(std::size_t sheet, const std::vector<std::size_t>& 
 }
 
 bool References::is_target(ColumnPlace place) const {
-    return std::ranges::count(targets_[place.sheet], place.column, &Target::column) > 0;
+    return std::ranges::contains(targets_[place.sheet], place.column, &Target::column);
 }
 
 bool References::has_row_names(ColumnPlace place) const {
@@ -59,7 +59,7 @@ PossibleType References::refer(ColumnPlace place, std::size_t sheet, const Targe
 
 std::vector<PossibleType> References::list(ColumnPlace place) const {
     std::vector<PossibleType> types;
-    const bool is_key = std::ranges::count(sheets_[place.sheet].key, place.column) > 0;
+    const bool is_key = std::ranges::contains(sheets_[place.sheet].key, place.column);
     for (std::size_t sheet = 0; sheet < targets_.size() && survey_of(place).filled > 0; ++sheet) {
         if (depends_on(sheet, place.sheet)) continue;
         std::vector<PossibleType> own;
@@ -75,7 +75,7 @@ std::optional<PossibleType> References::find_listed(ColumnPlace place) const {
     const auto& drop_down = survey_of(place).drop_down;
     if (!drop_down || !drop_down->names) return std::nullopt;
     const auto names = *drop_down->names;
-    if (std::ranges::count(sheets_[place.sheet].key, place.column) > 0 ||
+    if (std::ranges::contains(sheets_[place.sheet].key, place.column) ||
         depends_on(names.sheet, place.sheet))
         return std::nullopt;
     return refer(place, names.sheet, {names.column, select_hashes(survey_of(names), false)});
@@ -189,11 +189,11 @@ std::optional<tables::RowNote> References::find_repeated_name(ColumnPlace place)
 bool References::depends_on(std::size_t sheet, std::size_t other) const {
     std::vector<std::size_t> needed;
     add_to_order(sheet, needed);
-    return std::ranges::count(needed, other) > 0;
+    return std::ranges::contains(needed, other);
 }
 
 void References::add_to_order(std::size_t sheet, std::vector<std::size_t>& order) const {
-    if (std::ranges::count(order, sheet) > 0 || sheets_[sheet].is_registered) return;
+    if (std::ranges::contains(order, sheet) || sheets_[sheet].is_registered) return;
     for (const auto& column : sheets_[sheet].columns)
         if (column.type.kind == Kind::ref && !column.is_left_out)
             add_to_order(column.type.target, order);

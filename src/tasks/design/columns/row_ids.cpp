@@ -124,7 +124,7 @@ std::optional<std::size_t> find_row_id(const SheetSurvey& sheet, const std::stri
         const bool is_own = names_table(column.header, label);
         if (mentions_any(column.header, kPersonalSubjects)) continue;
         const bool is_neutral =
-            std::ranges::count(kNeutralSubjects, find_header_subject(column.header)) > 0;
+            std::ranges::contains(kNeutralSubjects, find_header_subject(column.header));
         // A later column `Number` is a quantity.
         const bool is_quantity = place > 1 && column.has_only_digits && !column.counts_up &&
                                  text::to_latin_name(column.header) == "number";

@@ -30,7 +30,7 @@ TypeChooser::TypeChooser(const SheetSurvey& sheet, ColumnPlace place, const Choi
       references_{references} {}
 
 std::vector<PossibleType> TypeChooser::list(const std::vector<std::size_t>& key) const {
-    const bool is_key = std::ranges::count(key, place_.column) > 0;
+    const bool is_key = std::ranges::contains(key, place_.column);
     const bool is_public = chosen_.is_public.value_or(false);
     std::vector<PossibleType> types;
     const auto offer = [&](const PossibleType& type) {

@@ -65,7 +65,7 @@ struct TableSpecifiers {
     std::vector<std::string> columns;
 
     [[nodiscard]] bool has(std::string_view item) const {
-        return std::ranges::count(rows, item) > 0;
+        return std::ranges::contains(rows, item);
     }
 };
 

@@ -87,7 +87,7 @@ bool is_storable_step(const Term& term, const lang::FormulaTables& all) {
     if (term.operation == Operation::divide) return has_fraction;
     constexpr std::array kOthers{Operation::literal,  Operation::add,    Operation::subtract,
                                  Operation::multiply, Operation::negate, Operation::add_months};
-    return std::ranges::count(kOthers, term.operation) > 0;
+    return std::ranges::contains(kOthers, term.operation);
 }
 
 /// A contract rounds each quotient, refuses a record that divides by zero, and has no result for an

@@ -116,7 +116,7 @@ void rename_derived_input(EditedCollection& edited, const std::string& from,
     auto& text = edited.text();
     const auto uses = list_derived_uses(edited, from);
     for (std::size_t index = 0; text.at(index).kind != lang::Token::Kind::end; ++index)
-        if (std::ranges::count(uses, text.at(index).position, &DerivedUse::position) > 0)
+        if (std::ranges::contains(uses, text.at(index).position, &DerivedUse::position))
             text.replace(index, to);
 }
 

@@ -167,9 +167,9 @@ class NotationReader {
         if (const auto path = column.collection + '.' + column.text; scope_.choices.contains(path))
             value.text = scope_.read_choice(path, value.text);
         if (!column.type.is(TermType::Kind::boolean)) return;
-        if (std::ranges::count(std::array{"yes", "y", "ja", "x"}, shown) > 0)
+        if (std::ranges::contains(std::array{"yes", "y", "ja", "x"}, shown))
             value = make_truth_term(true);
-        if (std::ranges::count(std::array{"no", "n", "nein"}, shown) > 0)
+        if (std::ranges::contains(std::array{"no", "n", "nein"}, shown))
             value = make_truth_term(false);
     }
 
@@ -328,7 +328,7 @@ class NotationReader {
                            scope_.label_of(table));
         auto name = names.size() == 1 ? names[0] : "";
         if (cursor_.accept("BY")) name = expect_column(table).text;
-        if (std::ranges::count(names, name) == 0)
+        if (!std::ranges::contains(names, name))
             refuse_formula("formula_by", "Say which column refers to this table, as in BY [{}].",
                            scope_.label_of(table, names[0]));
         return {Operation::column, {}, name};

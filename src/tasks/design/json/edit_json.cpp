@@ -50,7 +50,7 @@ NewType parse_new_type(const OptionalMembers& given) {
         type.decimals = decimals;
     for (const auto& written : given.texts("choices"))
         if (auto choice = make_label(written);
-            !choice.empty() && std::ranges::count(type.choices, choice) == 0)
+            !choice.empty() && !std::ranges::contains(type.choices, choice))
             type.choices.push_back(std::move(choice));
     return type;
 }

@@ -26,7 +26,7 @@ constexpr std::string_view kLimitVerb = "limit";
 using NameList = std::vector<std::string>;
 
 bool is_listed(const NameList& names, const std::string& name) {
-    return std::ranges::count(names, name) > 0;
+    return std::ranges::contains(names, name);
 }
 
 void add_to_list(NameList& names, const NameList& added) {
@@ -235,7 +235,7 @@ RightList read_with_erase(EditedCollection& edited, const std::string& changed) 
     const bool has_private = std::ranges::any_of(edited.list_members(), [&](auto member) {
         return edited.text().spell(member).contains("private");
     });
-    if (std::ranges::count(rights, "erase", &WrittenRight::verb) > 0 ||
+    if (std::ranges::contains(rights, "erase", &WrittenRight::verb) ||
         (changed != "erase" && (has_locks || !has_private)))
         return rights;
     const auto compiled = lang::compile(edited.text().finish());
@@ -302,9 +302,9 @@ void remove_step_translations(EditedCollection& edited, const RightList& remaini
     auto& text = edited.text();
     for (const auto& old : read_right_list(edited)) {
         bool is_used = old.label.empty() ||
-                       std::ranges::count(remaining, old.label, &WrittenRight::label) > 0 ||
-                       std::ranges::count(edited.file().forms, old.label, &lang::Form::name) > 0 ||
-                       std::ranges::count(edited.file().views, old.label, &lang::View::name) > 0;
+                       std::ranges::contains(remaining, old.label, &WrittenRight::label) ||
+                       std::ranges::contains(edited.file().forms, old.label, &lang::Form::name) ||
+                       std::ranges::contains(edited.file().views, old.label, &lang::View::name);
         for (const auto other : text.list_declarations())
             if (text.is(other.first, "collection") && other.first != edited.range().first)
                 for (const auto item : text.list_items(other))
@@ -355,7 +355,7 @@ void withdraw_right(EditedCollection& edited, const SetRight& change) {
         if (verb == "create") remove_listed(rights, kCreateAnyVerb, &WrittenRight::roles, role);
     }
     if (rights == before) refuse("no_right", "The role does not have this right.");
-    if (verb == "erase" && std::ranges::count(rights, verb, &WrittenRight::verb) == 0)
+    if (verb == "erase" && !std::ranges::contains(rights, verb, &WrittenRight::verb))
         refuse("last_eraser", "Somebody must be able to erase private values. Give this right to "
                               "another role first.");
     keep_recompute(edited, rights);

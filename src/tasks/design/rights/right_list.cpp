@@ -65,7 +65,7 @@ class RightReader {
 
     [[nodiscard]] const lang::MemberRules* find_rules(const std::string& name) const {
         for (const auto& member : edited_.declared().members)
-            if (member.name == name || std::ranges::count(member.former_names, name) > 0)
+            if (member.name == name || std::ranges::contains(member.former_names, name))
                 return &member;
         return nullptr;
     }

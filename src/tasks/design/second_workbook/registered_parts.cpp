@@ -78,7 +78,7 @@ void add_registered_table(const client::Node& node, const lang::File& file, cons
     for (std::size_t index = 0; index < values.size(); ++index) table.targets.push_back(index);
     members.insert(members.begin(), described.key[0]);
     for (const auto& column : described.columns)
-        if (std::ranges::count(members, column.name) == 0) members.push_back(column.name);
+        if (!std::ranges::contains(members, column.name)) members.push_back(column.name);
     values.resize(members.size());
     for (std::size_t index = 0; index < members.size(); ++index) {
         table.survey.columns.push_back(survey_list(members[index], values[index]));

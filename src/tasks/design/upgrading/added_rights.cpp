@@ -25,7 +25,7 @@ RightList divide_by_role(const RightList& rights) {
 bool continues_right(WrittenRight right, const WrittenRight& earlier) {
     const auto columns = std::exchange(right.columns, earlier.columns);
     const auto is_kept = [&](const std::string& one) {
-        return std::ranges::count(columns, one) > 0;
+        return std::ranges::contains(columns, one);
     };
     return right == earlier && (columns.empty() || (!earlier.columns.empty() &&
                                                     std::ranges::all_of(earlier.columns, is_kept)));

@@ -46,7 +46,7 @@ struct ListedSource {
                                     "recompute", "read",   "step"};
         return one.kind == Statement::Kind::item && one.block.starts_with("collection ") &&
                find_member_name(text, one.tokens) == 0 &&
-               std::ranges::count(kVerbs, one.words.front()) > 0;
+               std::ranges::contains(kVerbs, one.words.front());
     }
 
     /// Returns the tokens with the comment above them, which users see as a hint.
@@ -104,8 +104,9 @@ class TemplateMerger {
             carry_extension(added, *shorter);
         else if (added.kind == Statement::Kind::item && added.block.starts_with("collection "))
             carry_item(added);
-        else if (std::ranges::count(std::array<std::string_view, 3>{"view", "form", "utc_offset"},
-                                    added.words.front()) > 0)
+        else if (std::ranges::contains(
+                     std::array<std::string_view, 3>{"view", "form", "utc_offset"},
+                     added.words.front()))
             appended_ += '\n' + present_.quote(added.tokens) + '\n';
         else
             note_added(added);
@@ -126,7 +127,7 @@ class TemplateMerger {
         const auto* kept = next_.find(shorter);
         const bool can_grow =
             added.words.front() == "view" || find_member_name(present_.text, added.tokens) != 0;
-        if (kept == nullptr || !can_grow || std::ranges::count(added.words, "replaced") > 0)
+        if (kept == nullptr || !can_grow || std::ranges::contains(added.words, "replaced"))
             return note_added(added);
         next_.text.replace(kept->tokens, present_.text.spell(added.tokens));
     }
@@ -156,7 +157,7 @@ class TemplateMerger {
             return edited.text().finish();
         }
         for (const auto& one : earlier_.statements)
-            if (std::ranges::count(rights.error(), one.tokens.first) > 0) note_lost(one.tokens);
+            if (std::ranges::contains(rights.error(), one.tokens.first)) note_lost(one.tokens);
         return merged;
     }
 

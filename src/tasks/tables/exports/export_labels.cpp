@@ -97,7 +97,7 @@ bool add_labels(ExportSheet& sheet, const client::Node& node, const std::string&
     const auto paths = sheet.header();
     const auto labels = collection.label_members();
     const bool has_key_members = std::ranges::all_of(
-        description.key, [&](const auto& name) { return std::ranges::count(paths, name) > 0; });
+        description.key, [&](const auto& name) { return std::ranges::contains(paths, name); });
     sheet.numbers.resize(paths.size());
     client::PartyNames parties{node};
     const auto zone = zones::find(collection.time_zone());

@@ -252,7 +252,7 @@ class LabelledWording final : public LogWording {
             const LogEntry::Member stored{name, loose::member_or_null(before, name),
                                           loose::member_or_null(after, name)};
             if (is_bookkeeping(change, stored) ||
-                (is_update && std::ranges::count(converted, name) == 0 &&
+                (is_update && !std::ranges::contains(converted, name) &&
                  is_changed_by_contract(stored, description)))
                 continue;
             members.push_back({label(collection, name),

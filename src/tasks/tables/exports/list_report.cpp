@@ -123,7 +123,7 @@ std::vector<std::string> choose_list_columns(const ExportTable& table, const Jso
     auto columns = table.choose_columns(table.list_columns_of(members));
     const auto hidden = loose::list_texts(request, "hidden");
     std::erase_if(columns, [&](const std::string& column) {
-        return std::ranges::count(hidden, column.substr(0, column.find('.'))) > 0;
+        return std::ranges::contains(hidden, column.substr(0, column.find('.')));
     });
     if (columns.empty()) columns.emplace_back("key");  // an empty list would mean all columns
     return columns;

@@ -38,7 +38,7 @@ const std::array<TotalsWords, 2> kTotalsWords{
 std::vector<std::string> complete_columns(std::vector<std::string> columns,
                                           const registers::Table& description,
                                           const std::optional<api::Grouping>& group) {
-    const auto lacks = [&](const auto& name) { return std::ranges::count(columns, name) == 0; };
+    const auto lacks = [&](const auto& name) { return !std::ranges::contains(columns, name); };
     if (group && lacks(group->member)) columns.insert(columns.begin(), group->member);
     if (!description.is_declared) return columns;
     for (const auto& name : description.key)

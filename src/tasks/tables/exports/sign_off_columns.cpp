@@ -54,7 +54,7 @@ void add_sign_off_columns(ExportTable& table, std::vector<std::string>& columns,
     client::PartyNames people{node};
     for (const auto& sign_off : table.description().sign_offs) {
         const auto& name = sign_off.name;
-        if (std::ranges::count(columns, name + ".by") == 0) continue;
+        if (!std::ranges::contains(columns, name + ".by")) continue;
         std::vector<std::string> signed_keys;
         const auto name_signer = [&](const ExportRow& row) {
             const Json* by = row.find_value(name + ".by");

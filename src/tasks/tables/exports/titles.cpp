@@ -99,7 +99,7 @@ TextMap LabelledCollection::label_members() const {
         replaced.insert(labels.extract(old));
     labels = select_distinct_labels(std::move(labels));
     for (const auto& [name, text] : replaced)
-        if (std::ranges::count(labels | std::views::values, text) == 0) labels[name] = text;
+        if (!std::ranges::contains(labels | std::views::values, text)) labels[name] = text;
     return labels;
 }
 

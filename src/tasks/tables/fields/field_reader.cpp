@@ -445,7 +445,7 @@ std::string read_local_spelling(const client::ArgumentField& field, const std::s
     const auto read = reader.read(cell, warnings);
     if (!read && read.error().code == "skipped_time")
         throw client::RefusedError{read.error().message};
-    if (std::ranges::count(warnings, "repeated_time", &Remark::code) > 0)
+    if (std::ranges::contains(warnings, "repeated_time", &Remark::code))
         throw client::RefusedError{field.path + " occurs twice, because the clocks were put back. "
                                                 "Add its offset, as in 2027-10-31T02:30+02:00."};
     // The caller knows that the field is one time, and earlier releases took such an offset.

@@ -192,7 +192,7 @@ void DateColumn::add(std::string_view cell) {
         const auto& next = dates[(i + 1) % 3];
         auto& examples = style.ambiguous[i];
         if (!dates[i].empty() && !next.empty() && dates[i] != next &&
-            examples.size() < kDateExamplesMax && std::ranges::count(examples, cell) == 0)
+            examples.size() < kDateExamplesMax && !std::ranges::contains(examples, cell))
             examples.emplace_back(cell);
     }
 }
@@ -215,7 +215,7 @@ std::vector<Question::Choice> DateColumn::list_choices() const {
     for (const auto& [separator, style] : styles_) {
         const auto orders = list_orders(style);
         const auto is_possible = [&orders](std::size_t i) {
-            return std::ranges::count(orders, kDateOrders[i % 3]) > 0;
+            return std::ranges::contains(orders, kDateOrders[i % 3]);
         };
         std::vector<std::string> cells;
         for (std::size_t i = 0; i < 3 && cells.empty(); ++i)

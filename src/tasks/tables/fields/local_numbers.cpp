@@ -185,7 +185,7 @@ void NumberColumn::add_text(std::string_view cell) {
     if (with_point == with_comma) return;
     if (!with_point || !with_comma)
         is_needed_[with_point ? 0 : 1] = true;
-    else if (ambiguous_.size() < kNumberExamplesMax && std::ranges::count(ambiguous_, cell) == 0)
+    else if (ambiguous_.size() < kNumberExamplesMax && !std::ranges::contains(ambiguous_, cell))
         ambiguous_.emplace_back(cell);
 }
 

@@ -53,8 +53,8 @@ std::string fold_truth_word(std::string_view cell) {
 
 std::optional<bool> read_truth_value(std::string_view cell) {
     const auto word = fold_truth_word(cell);
-    if (is_tick(cell) || std::ranges::count(kTruthWords, word, &TruthWords::yes) > 0) return true;
-    if (std::ranges::count(kTruthWords, word, &TruthWords::no) > 0) return false;
+    if (is_tick(cell) || std::ranges::contains(kTruthWords, word, &TruthWords::yes)) return true;
+    if (std::ranges::contains(kTruthWords, word, &TruthWords::no)) return false;
     return std::nullopt;
 }
 

@@ -24,7 +24,7 @@ std::vector<std::string> list_offered_values(sheets::DropDownReader& reader,
         for (const auto& value : offered) {
             if (value.size() > kValueBytesMax) return {};
             if (auto clean = text::clean(value); !clean.empty() && !is_spreadsheet_error(clean) &&
-                                                 std::ranges::count(values, clean) == 0)
+                                                 !std::ranges::contains(values, clean))
                 values.push_back(std::move(clean));
         }
     }

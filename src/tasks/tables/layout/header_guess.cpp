@@ -136,7 +136,7 @@ HeaderGuess guess_header(const Grid& grid) {
 }
 
 bool is_usual_name(std::string_view cell) {
-    return std::ranges::count(kUsualNames, text::fold_name(cell)) > 0;
+    return std::ranges::contains(kUsualNames, text::fold_name(cell));
 }
 
 bool has_usual_name(const Grid& grid, sheets::Row row) {

@@ -77,8 +77,7 @@ void add_link_columns(sheets::Sheet& sheet, std::size_t header_index,
         for (const auto column : list_hidden_addresses(sheet, sheet.rows[index]))
             if (column < width && !added.contains(column))
                 added[column] = text::clean(names[column] + " URL");
-    std::erase_if(added,
-                  [&](const auto& one) { return std::ranges::count(names, one.second) > 0; });
+    std::erase_if(added, [&](const auto& one) { return std::ranges::contains(names, one.second); });
     auto next = width;
     if (std::ranges::none_of(added, [&](const auto& one) { return is_wanted(one.second, next++); }))
         added.clear();

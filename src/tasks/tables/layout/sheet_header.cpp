@@ -126,7 +126,7 @@ std::vector<std::string> list_column_names(sheets::Row header) {
     std::size_t named = 0;
     for (const auto& cell : header.to_texts()) {
         const bool follows_gap = named > 0 && named < names.size();
-        if (follows_gap && std::ranges::count(kLegendWords, text::fold_name(cell)) > 0) break;
+        if (follows_gap && std::ranges::contains(kLegendWords, text::fold_name(cell))) break;
         if (!names.emplace_back(text::clean(cell)).empty()) named = names.size();
     }
     names.resize(named);

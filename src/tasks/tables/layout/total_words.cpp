@@ -17,7 +17,7 @@ bool is_total_label(std::string_view cell) {
         "average",        "summe",       "gesamt",       "insgesamt",  "anzahl", "totale",
         "totaal",         "razem",       "итого",        "всего",      "合計",   "合计",
         "gesamtergebnis", "gesamtsumme", "zwischensumme"};
-    return std::ranges::count(kWords, text::fold_name(cell)) > 0;
+    return std::ranges::contains(kWords, text::fold_name(cell));
 }
 
 bool hints_at_total(std::string_view cell) {
@@ -52,7 +52,7 @@ bool names_statistic(std::string_view cell) {
     if (cell.size() > kLabelBytesMax) return false;
     const auto name = text::fold_name(cell);
     return hints_at_total(cell) || (begins_like_total(cell) && !name.starts_with("count")) ||
-           std::ranges::count(kNames, name) > 0 ||
+           std::ranges::contains(kNames, name) ||
            std::ranges::any_of(kParts, [&name](const char* part) { return name.contains(part); });
 }
 

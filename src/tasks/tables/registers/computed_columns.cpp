@@ -29,7 +29,7 @@ std::vector<ComputedColumn> find_computed_columns(const ImportColumns& columns) 
         names.push_back(computed.name);
         for (const auto column : columns.columns_of("")) {
             const auto header = text::fold_name(columns.header()[column]);
-            if (header.empty() || std::ranges::count(names, header, text::fold_name) == 0) continue;
+            if (header.empty() || !std::ranges::contains(names, header, text::fold_name)) continue;
             found.push_back({std::move(field), column});
             break;
         }

@@ -126,7 +126,7 @@ void repeat_private_values(const ArgumentFields& update, const Json& current, Js
         if (const Json* stored = current.find(name);
             stored != nullptr && *stored != Json{Json::Array{}} &&
             registers::has_private_part(schema) && record.find(name) == nullptr &&
-            std::ranges::count(removed, name) == 0)
+            !std::ranges::contains(removed, name))
             record.set(name, *stored);
     action.set(kRecordArgument, std::move(record));
 }
@@ -234,7 +234,7 @@ void keep_readers(const ArgumentFields& update, const Json& current, Json& actio
     std::erase_if(readers, [&](const Json& id) {
         return id == loose::member_or_null(current, "owner") ||
                std::ranges::any_of(members, [&](const base::JsonMember& member) {
-                   return std::ranges::count(loose::items_or_none(member.value), id) == 0;
+                   return !std::ranges::contains(loose::items_or_none(member.value), id);
                });
     });
     if (!readers.empty()) action.set(contract::kReadersArgument, std::move(readers));

@@ -44,7 +44,7 @@ std::vector<PublicText> list_public_texts(const ImportColumns& columns,
         for (const auto& row : rows) {
             const auto* value = row.is_unsaved() ? field.find_in(row.action) : nullptr;
             auto sample = value != nullptr ? write_sample(*value) : "";
-            if (!sample.empty() && std::ranges::count(samples, sample) == 0)
+            if (!sample.empty() && !std::ranges::contains(samples, sample))
                 samples.push_back(std::move(sample));
             if (samples.size() == kSamplesMax) break;
         }

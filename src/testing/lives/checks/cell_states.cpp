@@ -51,7 +51,7 @@ class StateCheck {
         check_csv();
         check_rows_of_commands();
         if (is_partial_ && !may_read_anywhere()) return check_refusal();
-        if (std::ranges::count(states_ | std::views::values, CellState::unclear) > 0) return;
+        if (std::ranges::contains(states_ | std::views::values, CellState::unclear)) return;
         check_filter();
         if (column_.type == Type::string || column_.type == Type::text) check_search();
         check_pages();
@@ -253,7 +253,7 @@ class StateCheck {
         return std::ranges::any_of(loose::members_or_none(item, "missing"), [&](const auto& one) {
             return one.value == Json{"erased"} &&
                    (one.name == column_.name ||
-                    std::ranges::count(column_.former_names, one.name) > 0);
+                    std::ranges::contains(column_.former_names, one.name));
         });
     }
 

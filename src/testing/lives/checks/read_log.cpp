@@ -21,7 +21,7 @@ namespace {
 
 std::string find_column_id(const Register& declared, const std::string& name) {
     for (const auto& column : declared.columns)
-        if (column.name == name || std::ranges::count(column.former_names, name) > 0)
+        if (column.name == name || std::ranges::contains(column.former_names, name))
             return column.id;
     return name;
 }

@@ -18,7 +18,7 @@ void check_signature(const Model& model, const Version& record, const Signature&
         if (text.empty()) continue;
         const bool was_seen =
             signature.seen.contains(column.id) && signature.seen.at(column.id) == text;
-        if (was_seen == (std::ranges::count(shown.uncovered, column.name) > 0))
+        if (was_seen == (std::ranges::contains(shown.uncovered, column.name)))
             throw BrokenPromise{place + (was_seen ? " marks a signed value as unsigned"
                                                   : " shows an unsigned value as signed"),
                                 record.key + '.' + column.name};

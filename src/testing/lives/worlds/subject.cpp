@@ -41,7 +41,7 @@ Subject::Subject(const World& asked, const HiddenValues& values)
       probes{list_probes(world.model.declared, hidden)} {
     for (const auto& [id, all] : hidden)
         for (const auto& word : {all.back().first, all.back().second})
-            if (std::ranges::count(words, word) == 0) words.push_back(word);
+            if (!std::ranges::contains(words, word)) words.push_back(word);
     path_values = {
         {"{account}", {wallet}},
         {"{account}/keys/{key_id}", {wallet + "/keys/none"}},

@@ -20,7 +20,7 @@ constexpr std::int64_t kLowestTimeoutBlocks = 100;
 }  // namespace
 
 bool TwinsSetup::is_twin(std::size_t node) const {
-    return std::ranges::count(twins, wallet_of(node)) > 0;
+    return std::ranges::contains(twins, wallet_of(node));
 }
 
 std::string TwinsSetup::name_of(std::size_t node) const {

@@ -95,7 +95,7 @@ class RemainingNetwork {
         Json::Array gaps;
         if (!can_mine()) gaps.emplace_back("mining");
         if (count_missing_witnesses() > 0 ||
-            std::ranges::count(bottlenecks_, founder_.id, &ledger::Wallet::id) > 0)
+            std::ranges::contains(bottlenecks_, founder_.id, &ledger::Wallet::id))
             gaps.emplace_back("finality");
         if (!unshared_roles_.empty() || loses_own_values()) gaps.emplace_back("values");
         if (loses_files()) gaps.emplace_back("files");
@@ -130,7 +130,7 @@ class RemainingNetwork {
 
   private:
     [[nodiscard]] bool is_running(const base::WalletId& id) const {
-        return std::ranges::count(nodes_, id, &ledger::Wallet::id) > 0;
+        return std::ranges::contains(nodes_, id, &ledger::Wallet::id);
     }
     [[nodiscard]] bool is_voter(const ledger::Wallet& wallet) const {
         return std::ranges::binary_search(view_.tip->finality.voters, wallet.key.id());
@@ -179,7 +179,7 @@ class RemainingNetwork {
         for (const char* role : {"witness", "miner"})
             for (const auto& id : ledger::wallets_with_role(state_, role)) {
                 if (id == founder_.id || idle.size() == kStepWalletsMax ||
-                    std::ranges::count(idle, id, &ledger::Wallet::id) > 0)
+                    std::ranges::contains(idle, id, &ledger::Wallet::id))
                     continue;
                 auto wallet = ledger::find_wallet(state_, id).value();
                 if (!is_running(id) || (wallet.has_role("witness") && !is_voter(wallet)) ||

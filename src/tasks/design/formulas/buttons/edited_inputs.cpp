@@ -33,7 +33,7 @@ std::vector<const registers::DerivedColumn*> list_following_columns(
     };
     const auto changes_rows = [&](std::size_t index) {
         return is_edited(index) ||
-               std::ranges::count(growing, plan.inputs().at(index).collection) > 0;
+               std::ranges::contains(growing, plan.inputs().at(index).collection);
     };
     std::vector<const registers::DerivedColumn*> following;
     for (const auto& derived : table.derived) {
