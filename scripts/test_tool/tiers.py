@@ -57,7 +57,6 @@ def configure_release(run: Run, factor: int | None = None) -> Path:
 def run_first_tier(run: Run, packages: str, has_nodes: bool = True) -> None:
     """`packages` is an option of scripts/setup.  They are installed during the build."""
     build = configure_demo(run)
-    run.build(build, "web")  # It uses npm if that exists, so it must not meet half of one.
     with concurrent.futures.ThreadPoolExecutor() as threads:
         installed = threads.submit(run.install, packages)
         run.build(build, "first_tier")

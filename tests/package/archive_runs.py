@@ -60,14 +60,14 @@ def test_content() -> None:
     paragraphs = (bare.archive / "BUNDLED.txt").read_text().split("\n\n")
     entries = [dict(line.split(": ", 1) for line in text.splitlines())
                for text in paragraphs if text.startswith("Name:")]
-    assert {"libc6", "libsqlite3-0", "tzdata", "caddy", "restic", "golang-github-caddyserver-certmagic",
+    assert {"libc6", "libstdc++", "libsqlite3-0", "tzdata", "caddy", "restic", "golang-github-caddyserver-certmagic",
             "golang-github-restic-chunker"} <= {entry["Name"] for entry in entries}
     caddy = {entry["Name"]: entry["Version"] for entry in entries if entry["Part of"] == "libexec/caddy"}
     (go,) = (version for name, version in caddy.items() if re.fullmatch(r"golang-1\.\d+", name))
     for version, oldest in (caddy["caddy"], "2.11"), (go, "1.25"):
         subprocess.run(["dpkg", "--compare-versions", version, "ge", oldest], check=True)
     for entry in entries:
-        assert entry["Licence"] and entry["Sources"].endswith(f"/{entry['Version']}/"), entry
+        assert entry["Licence"] and re.search(f"/(gcc-)?{re.escape(entry['Version'])}/$", entry["Sources"]), entry
         assert "copyright" in (bare.archive / entry["Notice"]).read_text(errors="replace").lower(), entry
 
 

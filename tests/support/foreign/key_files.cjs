@@ -14,11 +14,12 @@ async function main({ code, recovery, wallet, exported, dataKeys }) {
         .setProtectedHeader({ alg, enc: "A256GCM", cty })
         .setKeyManagementParameters({ p2c: 600000 })
         .encrypt(secret);
+    const importKey = (jwk, algorithm) => jose.importJWK(jwk, algorithm, { extractable: true });
     const idOf = async (jwe) =>
-        jose.calculateJwkThumbprint(await jose.exportJWK(await jose.importJWK(await decrypt(jwe), "RS256")));
+        jose.calculateJwkThumbprint(await jose.exportJWK(await importKey(await decrypt(jwe), "RS256")));
 
     const [store, agreement] = (await decrypt(dataKeys)).keys;
-    const keys = [await jose.importJWK(agreement, "ECDH-ES+A256KW"), await jose.importJWK(store)];
+    const keys = [await importKey(agreement, "ECDH-ES+A256KW"), await importKey(store)];
     const jwk = await jose.exportJWK((await jose.generateKeyPair("RS256", { extractable: true })).privateKey);
     return {
         ids: [await idOf(wallet), await idOf(exported)],

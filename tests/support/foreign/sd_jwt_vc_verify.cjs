@@ -2,7 +2,7 @@
 // leaves finding the key to its user.  Prints the values of each credential, or the reason for its refusal.
 const assert = require("node:assert/strict");
 const crypto = require("node:crypto");
-const {SDJwtVcInstance} = require("@sd-jwt/sd-jwt-vc");
+const {SdJwtVcInstance} = require("@sd-jwt/sd-jwt-vc");
 
 const {issuer, credentials, currentDate} = JSON.parse(require("node:fs").readFileSync(0));
 
@@ -17,7 +17,7 @@ async function verifier(input, signature) {
 }
 
 const hasher = (data, algorithm) => crypto.createHash(algorithm.replace("-", "")).update(data).digest();
-const library = new SDJwtVcInstance({verifier, hasher});
+const library = new SdJwtVcInstance({verifier, hasher});
 Promise.all(credentials.map((text) => library.verify(text, {currentDate})
   .then(({payload}) => payload.values, ({message}) => message)))
   .then((results) => console.log(JSON.stringify(results)));
