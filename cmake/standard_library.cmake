@@ -6,6 +6,10 @@ if(NOT JOT_HAS_GCC_16)
     message(FATAL_ERROR "The g++ in PATH must be GCC 16 or later. Delete ${CMAKE_BINARY_DIR} once it is.")
 endif()
 
+# A GCC that was built for a C library before 2.30, as that of conda-forge, measures timed waits with the time of day.
+# A node would then stand still when its clock is set back.  This macro concerns only the headers.
+add_compile_definitions(_GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT)
+
 find_file(gcc_library libstdc++.so.6 PATHS ${CMAKE_CXX_IMPLICIT_LINK_DIRECTORIES}
     NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH NO_CACHE REQUIRED)
 set(standard_library ${CMAKE_BINARY_DIR}/lib/libstdc++.so.6)
