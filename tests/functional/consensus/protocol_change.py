@@ -28,11 +28,13 @@ def link_next_version():
     objects, lines = re.search(r"^build jotchain: \S+ ([^|\n]*).*\n((?:  .*\n)+)",
                                (OLD.parent / "build.ninja").read_text(), re.M).groups()
     flags = {name: shlex.split(value) for name, value in re.findall(r"(\w+) = (.*)", lines)}
-    compiler = re.search(r"^CMAKE_CXX_COMPILER:\w+=(.*)", (OLD.parent / "CMakeCache.txt").read_text(), re.M)[1]
+    settings = max(OLD.parent.glob("CMakeFiles/*/CMakeCXXCompiler.cmake")).read_text()
+    compiler = " ".join(re.findall(r'^set[(]CMAKE_CXX_COMPILER(?:_ARG1)? "(.*)"', settings, re.M)).split()
     include_roots = [f"-I{TESTS.parent}/src/{layer}" for layer in ("foundation", "protocol")]
-    subprocess.run([compiler, "-std=c++2b", *include_roots, *flags.get("FLAGS", []),
+    subprocess.run([*compiler, "-std=c++23", *include_roots, *flags.get("FLAGS", []),
                     *flags.get("LINK_FLAGS", []), FOLDER / "next.cpp", *objects.split(), *flags["LINK_LIBRARIES"],
-                    "-o", FOLDER / "next"], cwd=OLD.parent, check=True)
+                    f"-Wl,-rpath,{OLD.parent}/lib,--dependency-file={FOLDER}/next.d", "-o", FOLDER / "next"],
+                   cwd=OLD.parent, check=True)
     return FOLDER / "next"
 
 
