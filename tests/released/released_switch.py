@@ -74,6 +74,8 @@ wait_for("a snapshot", lambda: newest_snapshot(founder))
 founder.kill(signal.SIGTERM)
 founder.start("--alone", "--api-rate", 0, port=founder.port)
 second.start("--api-rate", 0, "--base-changes", 50, link=founder.magnet)
+known = founder.status()["height"]  # The second node reopens when it has validated the blocks before its snapshot.
+wait_for_status(second, "the whole chain", lambda status: "history" not in status and status["height"] >= known)
 wait_for_peers(founder, second)
 wait_for("two witnesses", lambda: len(founder.get("/v1/state/finality/now")["voters"]) == 2, 60)
 
