@@ -6,9 +6,9 @@
 # list_libraries PROGRAM…: prints the path of the loader, and of each library that the programs load.  The loader's cache
 # could name libraries that are not Debian's.
 list_libraries() {
-    local program listing
-    listing=$(for program; do
-        env -u LD_LIBRARY_PATH -u LD_PRELOAD /usr/bin/ld.so --inhibit-cache --list "$program" || exit 3
+    local listed listing
+    listing=$(for listed; do
+        env -u LD_LIBRARY_PATH -u LD_PRELOAD /usr/bin/ld.so --inhibit-cache --list "$listed" || exit 3
     done) || return
     # The loader names itself by the path with which it was started.
     sed -n 's| => /usr/bin/ld.so (| (|; s|^[^/]*\(/.*\) (0x.*|\1|p' <<<"$listing" | sort -u
