@@ -45,5 +45,5 @@ def make_minimal_system(release: str, *packages: str) -> pathlib.Path:
 
 def unpack_minimal_system(release: str, folder: pathlib.Path, *packages: str) -> None:
     """Writes that system to a new folder."""
-    folder.mkdir()
+    folder.mkdir(parents=True)
     run("tar", "-C", folder, "-xpf", make_minimal_system(release, *packages))
