@@ -30,6 +30,8 @@ endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")  # tests/modules/compiler_destroys_once.cpp shows the fault
     message(WARNING "g++ miscompiles some braced lists. For real data, build jotchain with clang 22 or later.")
     add_compile_options(-fpch-preprocess)
+    add_compile_options(-Wno-maybe-uninitialized)  # false alarms of the optimiser inside std::variant
+    add_compile_options(-Wdangling-pointer=1)  # level 2 takes each braced list after `?` or `&&` for a fault
     if(CMAKE_UNITY_BUILD)  # g++ takes the sources that a unity file includes for headers
         add_compile_options(-Wno-subobject-linkage)
         add_compile_options(--param=ggc-min-heapsize=900000)  # KiB; collecting garbage earlier takes a tenth of the time

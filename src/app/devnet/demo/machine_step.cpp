@@ -74,7 +74,8 @@ std::vector<std::string> explain_call(const DemoPeer& peer, const std::string& t
     const auto registered = peer.get(std::string{"/v1/contracts/"} + templates::kSuccessorName);
     const auto text = client::text_of(registered, "source");
     const client::Source source{"", text, lang::compile(text).value()};
-    const auto& action = client::find_action(source, client::text_of(call, "action"));
+    const auto name = client::text_of(call, "action");
+    const auto& action = client::find_action(source, name);
     const workbench::Caller caller{base::WalletId{peer.signer->key().id().hash}, {"admin"}};
     const auto trace = workbench::trace(
         action, text, workbench::make_function(action), call, caller, {.time = client::now()},
