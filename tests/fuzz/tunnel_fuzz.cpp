@@ -19,7 +19,9 @@ void check_frames(tunnel::Side side, std::string_view input) {
     CHECK(is_open == (frames.receive(input.substr(0, cut), split) &&
                       frames.receive(input.substr(cut), split)));
     CHECK(!is_open || split == whole);
-    CHECK(frames.count_output() <= input.size() + 16);
+    // A client must mask its frames, so it answers an empty ping of two bytes with six.
+    const std::size_t growth = side == tunnel::Side::client ? 3 : 1;
+    CHECK(frames.count_output() <= (growth * input.size()) + 16);
 }
 
 }  // namespace

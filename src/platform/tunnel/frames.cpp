@@ -18,7 +18,9 @@ struct Frames::Impl {
     std::string output;
     std::string masks;  // random bytes that are not used yet
     bool is_control = false;
-    bool has_text = false;
+    /// A text or a close frame has begun.  wslay's own check of an unfinished close frame depends
+    /// on how its bytes are cut.
+    bool has_ended = false;
 
     static Impl& of(void* self) { return *static_cast<Impl*>(self); }
 
@@ -47,11 +49,12 @@ struct Frames::Impl {
     static void begin_frame(wslay_event_context_ptr,
                             const wslay_event_on_frame_recv_start_arg* frame, void* self) noexcept {
         of(self).is_control = wslay_is_ctrl_frame(frame->opcode) != 0;
-        of(self).has_text = of(self).has_text || frame->opcode == WSLAY_TEXT_FRAME;
+        if (frame->opcode == WSLAY_TEXT_FRAME || frame->opcode == WSLAY_CONNECTION_CLOSE)
+            of(self).has_ended = true;
     }
     static void add_part(wslay_event_context_ptr, const wslay_event_on_frame_recv_chunk_arg* part,
                          void* self) noexcept {
-        if (!of(self).is_control && !of(self).has_text)
+        if (!of(self).is_control && !of(self).has_ended)
             of(self).stream->append(reinterpret_cast<const char*>(part->data), part->data_length);
     }
 };
@@ -74,7 +77,7 @@ bool Frames::receive(std::string_view bytes, std::string& stream) {
     impl_->stream = &stream;
     const bool has_read = wslay_event_recv(impl_->context) == 0;
     const bool has_answered = wslay_event_send(impl_->context) == 0;
-    return has_read && has_answered && !impl_->has_text && impl_->input.empty() &&
+    return has_read && has_answered && !impl_->has_ended && impl_->input.empty() &&
            wslay_event_want_read(impl_->context) != 0;
 }
 

@@ -21,8 +21,8 @@ class Frames {
     Frames(const Frames&) = delete;
     Frames& operator=(const Frames&) = delete;
 
-    /// Appends the content to `stream`.  Returns false after a close frame, a text, or a frame that
-    /// is malformed or too large.  It must not be called again then.
+    /// Appends the content to `stream`.  Returns false when a close frame or a text begins, and at
+    /// a frame that is malformed or too large.  It must not be called again then.
     [[nodiscard]] bool receive(std::string_view bytes, std::string& stream);
     /// Requires: `stream` has at most kMessageBytesMax bytes.
     void send(std::string_view stream);

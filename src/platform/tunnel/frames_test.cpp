@@ -51,10 +51,22 @@ TEST(FramesTest, end_at_anything_but_binary_messages_within_the_limit) {
              {"one byte too many", "\x82\xff\0\0\0\0\0\x01\0\x01\0\0\0\0x"s},
              {"a negative length", "\x82\xff\xff\xff\xff\xff\xff\xff\xff\xff\0\0\0\0x"s},
              {"a close", "\x88\x80\0\0\0\0"s},
+             {"the beginning of a close", "\x88\x85\0\0\0\0\x03"s},
          }) {
         std::string stream;
         EXPECT_FALSE(Frames{Side::server}.receive(bytes, stream)) << what;
         EXPECT_EQ(stream, "") << what;
+    }
+}
+
+TEST(FramesTest, end_at_a_close_with_an_invalid_reason_however_it_is_cut) {
+    const auto bytes = "\x88\x09\x03\xe8\xff\xff"s;
+    for (std::size_t cut = 0; cut <= bytes.size(); ++cut) {
+        Frames client{Side::client};
+        std::string stream;
+        EXPECT_FALSE(client.receive(bytes.substr(0, cut), stream) &&
+                     client.receive(bytes.substr(cut), stream))
+            << cut;
     }
 }
 
