@@ -33,6 +33,8 @@ const enrol = (course, student) => ({action: "enrol_student", course, student});
 const grade = (node, teacher, key, changes) =>
   node.cli("grade", teacher, JSON.stringify(key), JSON.stringify(changes));
 const offers = (page) => page.locator(".offers tbody tr");
+const enrolSteps = (page) =>
+  page.locator(".head").getByRole("button", {name: /^(Offer|Enrol|Join)/});
 const ownRow = (page, text) => page.locator(".own-record li", {hasText: text});
 
 async function readWallets(node) {
@@ -80,6 +82,8 @@ const STEPS = {
       {action: "set_student_site", url, name: "Faculty of Science"},
     );
     await node.cli("submit", "--final", "update_student", "id=S1", `name=${ZOE}`, "reason=Married");
+    await go(office, "records/students/S1");
+    await expect(enrolSteps(office)).toHaveText(["Enrol"]);
     await openTable(office, "Courses");
     await expect(button(office, "Add course")).toHaveCount(1);
     await act(office, "records/study_terms", "Begin a term", {Name: "Winter"});
@@ -91,7 +95,7 @@ const STEPS = {
       IVO,
     ]);
     await submit(office, {Teacher: IVO, Capacity: "30", "Enrol until": "2099-01-01T12:00"});
-    const steps = office.locator(".head").getByRole("button", {name: /^(Offer|Enrol|Join)/});
+    const steps = enrolSteps(office);
     await expect(steps).toHaveText(["Enrol"]);
     await go(office, "records/courses/C2");
     await expect(steps).toHaveCount(2);
@@ -206,11 +210,17 @@ const STEPS = {
     await expect(fact(zoe, "Credits")).toHaveText("14");
     await expect(fact(zoe, "Weighted average")).toHaveText("1.36");
     await expect(fact(zoe, "Average")).toHaveText("1.50");
+    await expect(zoe.locator("main [aria-busy=true]")).toHaveCount(0);
+    await expect(enrolSteps(zoe)).toHaveCount(0);
     await takePicture(zoe, "phone_student");
   },
 
   async "a graduate fetches her certificates, and cannot enrol"({office, zoe, node}) {
+    await go(office, "records/students/S1");
+    await expect(enrolSteps(office)).toHaveCount(2);
     await act(office, "records/students/S1", "Has graduated");
+    await expect(button(office, "Readmit")).toBeVisible();
+    await expect(enrolSteps(office)).toHaveCount(0);
     await takePicture(office, "student_record");
     await go(zoe, "records/courses");
     await expect(offers(zoe).last()).toContainText("Not a student any more");

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// The template faculty uses the pages of any register.  This folder adds to two of its tables, and
-// nothing else of it is loaded for other ones.
+// The template faculty uses the pages of any register.  This folder adds to three of its tables,
+// and nothing else of it is loaded for other ones.
 import type {Row} from "jotchain/types";
 import type {VNode} from "preact";
 import type {RecordAdditions} from "../records/additions";
 import {describeCollection} from "../state/descriptions";
 import type {Topic} from "../state/events";
-import {findFunction, hasRole, me} from "../state/network";
+import {findFunction, hasRole, mayCall, me} from "../state/network";
 import {type Query, useQuery} from "../state/query";
 
 /** `list` takes the place of the grid. */
@@ -21,6 +21,11 @@ function findLoader(table: string, key?: string): Loader | undefined {
   if (describeCollection(table).contract !== "faculty" || !findFunction("begin_term")) return;
   const load: Loader["load"] = async (signal) => (await import("./parts")).readParts(table, signal);
   if (table === "votes") return {topics: [], load};
+  if (table === "students" && key !== undefined && mayCall("enrol_student"))
+    return {
+      topics: ["study_terms"],
+      load: async (signal) => (await import("./parts")).readStudentParts(isOnlyStudent(), signal),
+    };
   if (table !== "courses") return;
   if (isOnlyStudent()) return {topics: ["study_terms", `wallets/${me.value!.id}`], load};
   if (key === undefined || !hasRole("registrar")) return;

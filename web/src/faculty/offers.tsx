@@ -34,6 +34,9 @@ type Line = {
 
 const RUNS = "course_runs";
 
+export const isEnrolled = (student: Row<unknown>): boolean =>
+  readCell("students", student, "study_status") === "enrolled";
+
 export function readOffer(run: Row<unknown>): Offer {
   const readNumber = (column: string): number => Number(readCell(RUNS, run, column) ?? Infinity);
   const until = textOf(readCell(RUNS, run, "enrol_until"));
@@ -48,7 +51,7 @@ export function readOffer(run: Row<unknown>): Offer {
 function useLines({term, student}: Study, course?: string): ReturnType<typeof useQuery<Line[]>> {
   const reference = findTableColumn(RUNS, "course");
   const kept = useKeptTitles([reference]);
-  const isEnrolled = readCell("students", student, "study_status") === "enrolled";
+  const mayEnrol = isEnrolled(student);
   async function load(signal: AbortSignal): Promise<Line[]> {
     const [runs, results] = await Promise.all([
       listPublicRows(RUNS, {study_term: term.key, ...(course && {course})}, signal),
@@ -68,7 +71,11 @@ function useLines({term, student}: Study, course?: string): ReturnType<typeof us
       }));
       const place = places.find((one) => readCell("waiting_places", one, "run") === run.key)?.key;
       const offer = readOffer(run);
-      const standing = findStanding(offer, {isEnrolled, attempts, waits: !!place}, Date.now());
+      const standing = findStanding(
+        offer,
+        {isEnrolled: mayEnrol, attempts, waits: !!place},
+        Date.now(),
+      );
       return {
         course: key,
         title: showValue(reference, key, titles),
@@ -81,7 +88,7 @@ function useLines({term, student}: Study, course?: string): ReturnType<typeof us
     });
   }
   const topics = [course ? `courses/${course}` : RUNS, `students/${student.key}`];
-  return useQuery(topics, load, [term.key, isEnrolled]);
+  return useQuery(topics, load, [term.key, mayEnrol]);
 }
 
 function Step({line, student}: {line: Line; student: string}): VNode {

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
+import type {Row} from "jotchain/types";
 import {walletId} from "../state/session";
 import {listPublicRows} from "./cells";
 import type {FacultyParts} from "./index";
-import {Offers, readOffer} from "./offers";
+import {Offers, isEnrolled, readOffer} from "./offers";
 import {listFailingActions} from "./standing";
 import {loadFacultyTexts} from "./texts";
 import {addToVote} from "./vote";
 
+const ENROLLING = ["enrol_student", "join_waiting_list"];
 /** In a term, these belong to its offer.  The course has only the values that an offer begins with. */
 const REPLACED_BY_OFFER = [
   "teacher",
@@ -16,14 +18,16 @@ const REPLACED_BY_OFFER = [
   "taken",
   "course_runs",
   "results",
-  "enrol_student",
-  "join_waiting_list",
+  ...ENROLLING,
 ];
+
+const readPresentTerm = async (signal: AbortSignal): Promise<Row<unknown> | undefined> =>
+  (await listPublicRows("study_terms", {state: "present"}, signal)).at(0);
 
 /** Before the first term, a student enrols on the usual page of a course. */
 async function readCourseParts(signal: AbortSignal): Promise<FacultyParts> {
-  const [[term], [student]] = await Promise.all([
-    listPublicRows("study_terms", {state: "present"}, signal),
+  const [term, [student]] = await Promise.all([
+    readPresentTerm(signal),
     listPublicRows("students", {account: walletId.value!}, signal),
   ]);
   if (!term || !student) return {};
@@ -38,11 +42,24 @@ export async function readRegistrarParts(
   course: string,
   signal: AbortSignal,
 ): Promise<FacultyParts> {
-  const [term] = await listPublicRows("study_terms", {state: "present"}, signal);
+  const term = await readPresentTerm(signal);
   const runs = term
     ? await listPublicRows("course_runs", {study_term: term.key, course}, signal)
     : [];
   return {record: () => ({omitted: listFailingActions(!!term, runs.map(readOffer).at(0))})};
+}
+
+/** In a term, a student enrols among its offers, where she sees which of them can take her. */
+export async function readStudentParts(
+  isStudent: boolean,
+  signal: AbortSignal,
+): Promise<FacultyParts> {
+  const term = await readPresentTerm(signal);
+  function listOmitted(student: Row<unknown>): string[] {
+    if (!isEnrolled(student) || (term && isStudent)) return ENROLLING;
+    return term ? [] : ["join_waiting_list"];
+  }
+  return {record: (student) => ({omitted: listOmitted(student)})};
 }
 
 export async function readParts(table: string, signal: AbortSignal): Promise<FacultyParts> {
