@@ -198,6 +198,11 @@ endif()
 jot_add_test(package_built package bash -c [[built=$(scripts/package) && scripts/image "$(tail -n 1 <<<"$built")"]])
 set_tests_properties(package_built PROPERTIES WORKING_DIRECTORY ${root} FIXTURES_SETUP package COST 2000)
 
+# readme_commands runs scripts/demo, whose first build would not fit into the deadline of a command.
+jot_add_test(demo_built functional ${root}/scripts/demo --help)
+set_tests_properties(demo_built PROPERTIES FIXTURES_SETUP demo COST 2000)
+set_tests_properties(readme_commands PROPERTIES FIXTURES_REQUIRED demo)
+
 # Each attack of scripts/pentest, without measurements.
 jot_add_test(pentest_brief functional ${python} ${root}/tests/pentest/brief.py $<TARGET_FILE:jotchain>)
 

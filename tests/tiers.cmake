@@ -18,7 +18,7 @@ set(share_1
     simulated_networks_first simulated_networks_second second_client_simulated sim_scenarios sim_scenarios_version_1
     sim_attacks_version_1 second_client_files second_client_random
     # The manual
-    readme_commands docs_proof docs_verify organisation_life replicate_tutorial trial_timber
+    demo_built readme_commands docs_proof docs_verify organisation_life replicate_tutorial trial_timber
     # Commands and queries
     cli_closed cli_completion contract_dev lists_changing register_queries register_types
     # The days of an office
