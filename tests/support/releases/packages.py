@@ -64,5 +64,7 @@ def build_old_package(release):
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not kept.exists():
             sources = extract_old_sources(release, pathlib.Path(folder))
-            build_package(sources, PATH="/usr/sbin:/usr/bin").rename(kept)  # Debian's tools have built it
+            needs_debians_tools = not (sources / "cmake/clang_with_gcc.cmake").exists()  # up to 0.7.0
+            path = "/usr/sbin:/usr/bin" if needs_debians_tools else os.environ["PATH"]
+            build_package(sources, PATH=path).rename(kept)
     return kept
