@@ -19,8 +19,8 @@ Computed apply_order(const std::string& symbol, const Value& left, const Value& 
                  : compare(left, right);
     if (order == std::partial_ordering::unordered)
         return std::unexpected{"both sides of `" + symbol + "` must be numbers, or both dates"};
-    if (order == 0) return Value::of_json(symbol.ends_with('='));
-    return Value::of_json((order < 0) == symbol.starts_with('<'));
+    if (std::is_eq(order)) return Value::of_json(symbol.ends_with('='));
+    return Value::of_json(std::is_lt(order) == symbol.starts_with('<'));
 }
 
 Computed apply_to_time(const std::string& symbol, const Value& time, const Value& right,

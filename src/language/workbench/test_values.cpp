@@ -31,7 +31,7 @@ bool equals_spelling(const Value& value, const std::string& text) {
     if (value.kind == Value::Kind::date) return contract::parse_date(text) == value.word;
     if (value.kind == Value::Kind::time) return contract::parse_instant(text) == value.word;
     const auto number = value.decimals > 0 ? Value::of_decimal(text) : std::nullopt;
-    return number && compare(value, *number) == 0;
+    return number && std::is_eq(compare(value, *number));
 }
 
 }  // namespace
@@ -95,7 +95,7 @@ const Value* Value::find(std::string_view name) const {
 std::optional<Value> Value::with_decimals(int wanted) const {
     const auto units = contract::scale_rounded(word, contract::power_of_ten(wanted),
                                                contract::power_of_ten(decimals));
-    if (!units || compare(*this, of_number(*units, wanted)) != 0) return std::nullopt;
+    if (!units || std::is_neq(compare(*this, of_number(*units, wanted)))) return std::nullopt;
     if (wanted > 0 && !contract::write_decimal(*units, wanted)) return std::nullopt;
     return of_number(*units, wanted);
 }
@@ -157,7 +157,7 @@ bool is_equal(const Value& left, const Value& right) {
         return right.plain.string() != nullptr && equals_spelling(left, *right.plain.string());
     }
     if (left.kind == Value::Kind::any) return left.plain == right.plain;
-    if (!left.parts) return compare(left, right) == 0;
+    if (!left.parts) return std::is_eq(compare(left, right));
     // `file(…)` also equals the private form of this file.
     if (left.find(contract::kFileRootMember) != nullptr)
         return make_file_private(left.to_json()) == make_file_private(right.to_json());
