@@ -3,6 +3,7 @@
 import {appendFileSync} from "node:fs";
 import {expect} from "@playwright/test";
 import {goTo} from "./document_steps.js";
+import {takePicture} from "./grid.js";
 
 const WORDS_MAX = {dialog: 120, page: 200};
 const WORD_FACTORS = {en: 1, de: 1.1};
@@ -53,7 +54,7 @@ function measure(warning) {
   for (const text of all.filter(({parentElement}) => !isInGrid(parentElement))) {
     const clip = findClip(text.parentElement);
     const pinned = text.parentElement.closest("tr")?.querySelector(".row-actions");
-    if (pinned && !pinned.contains(text))
+    if (pinned && getComputedStyle(pinned).position === "sticky" && !pinned.contains(text))
       clip.right = Math.min(clip.right, pinned.getBoundingClientRect().left);
     for (const {0: word, index} of text.data.matchAll(/[\p{L}\d]+/gu)) {
       const range = new Range();
@@ -61,8 +62,13 @@ function measure(warning) {
       range.setEnd(text, index + word.length);
       const boxes = [...range.getClientRects()];
       const isCut = boxes.some(({left, right}) => left < clip.left - 1 || right > clip.right + 1);
-      if (isCut || boxes.at(-1)?.top > boxes[0]?.top) misfits.push(word);
+      if (isCut || boxes.at(-1)?.top > boxes[0]?.top) misfits.push(`cut or broken: ${word}`);
     }
+  }
+  for (const list of root.querySelectorAll(".facts.members")) {
+    const values = [...list.querySelectorAll(":scope > div > dd")];
+    const [first, ...others] = values.map((one) => one.getBoundingClientRect().left);
+    if (others.some((left) => left !== first)) misfits.push(`not aligned: ${list.innerText}`);
   }
   const button = [...root.querySelectorAll("button.main")].at(-1);
   const menu = document.querySelector("nav.side");
@@ -82,6 +88,12 @@ function measure(warning) {
         one.compareDocumentPosition(button) & Node.DOCUMENT_POSITION_FOLLOWING,
     ),
   };
+}
+
+/** Checks a screen that only a longer story reaches, and takes its picture. */
+export async function expectToFit(page, name) {
+  await takePicture(page, name);
+  expect.soft((await page.evaluate(measure)).misfits.join(", "), name).toBe("");
 }
 
 /** Visits screens, and keeps their pictures for one sheet. */
@@ -141,7 +153,7 @@ export class Tour {
       const faults = [
         found.words > WORDS_MAX[found.kind] * WORD_FACTORS[language] && `${found.words} words`,
         size === DESKTOP && !mayBeLong && found.height > HEIGHT_MAX && `${found.height} px`,
-        ...found.misfits.map((word) => `cut or broken: ${word}`),
+        ...found.misfits,
         ...(found.text.match(/\p{L}+_\p{L}+/gu) ?? []).map((raw) => `raw name: ${raw}`),
         ...(found.text.match(NETWORK_WORDS[language]) ?? []).map((word) => `network: ${word}`),
         ...found.folded.map((text) => `folded: ${text}`),

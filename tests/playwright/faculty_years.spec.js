@@ -2,6 +2,7 @@
 // A faculty lives through two terms on two peers, and an earlier one gets the new template.
 import {readFile} from "node:fs/promises";
 import {expect} from "@playwright/test";
+import {expectToFit} from "./budgets.js";
 import {
   act,
   button,
@@ -109,7 +110,7 @@ const STEPS = {
       /Algebra.*Ivo.*29.*Cancel enrolment/,
       /Optics.*Join the waiting/,
     ]);
-    await takePicture(zoe, "phone_offers");
+    await expectToFit(zoe, "phone_offers");
     await act(zoe, "records/courses", "Join the waiting list: Optics");
     for (const step of ["Leave", "Join"])
       await act(zoe, "records/courses", `${step} the waiting list: Optics`);
@@ -155,14 +156,14 @@ const STEPS = {
     await zoe.evaluate(() => scrollTo(0, 0));
     await expectWithoutScrolling(zoe, news);
     await expect(zoe.locator("main")).not.toContainText(/Nothing needs|Recent changes/);
-    await takePicture(zoe, "phone_home");
+    await expectToFit(zoe, "phone_home");
     expect(await zoe.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toMatch(
       /2\.3|Zoë/,
     );
     await go(zoe, "records/results");
     await expectWithoutScrolling(zoe, zoe.locator(".row-summary", {hasText: "2.3"}));
     await expect(zoe.locator("tfoot")).not.toContainText("Sum", {useInnerText: true});
-    await takePicture(zoe, "phone_results");
+    await expectToFit(zoe, "phone_results");
     await go(zoe, resultOf("C1", "S1", 1));
     await expect(zoe.locator(".history")).toContainText("from hidden to 2.3");
     await expect(zoe.locator("main")).not.toContainText("3.7");
@@ -196,7 +197,7 @@ const STEPS = {
     await go(zoe, "records/courses/C1");
     await expect(offers(zoe)).toHaveText([/Algebra.*Ines Duarte.*9.*Enrol/]);
     await expect(fact(zoe, "Credits")).toHaveCount(0);
-    await takePicture(zoe, "phone_course");
+    await expectToFit(zoe, "phone_course");
     for (const step of ["Enrol", "Cancel enrolment", "Enrol"])
       await act(zoe, "records/courses/C1", `${step}: Algebra`);
     await act(office, "records/courses/C3", "Offer", {}, "Enrol until is missing");
@@ -212,7 +213,7 @@ const STEPS = {
     await expect(fact(zoe, "Average")).toHaveText("1.50");
     await expect(zoe.locator("main [aria-busy=true]")).toHaveCount(0);
     await expect(enrolSteps(zoe)).toHaveCount(0);
-    await takePicture(zoe, "phone_student");
+    await expectToFit(zoe, "phone_student");
   },
 
   async "a graduate fetches her certificates, and cannot enrol"({office, zoe, node}) {
@@ -221,7 +222,8 @@ const STEPS = {
     await act(office, "records/students/S1", "Has graduated");
     await expect(button(office, "Readmit")).toBeVisible();
     await expect(enrolSteps(office)).toHaveCount(0);
-    await takePicture(office, "student_record");
+    await expect(button(office, /^Allow resit: Optics/)).toBeVisible();
+    await expectToFit(office, "student_record");
     await go(zoe, "records/courses");
     await expect(offers(zoe).last()).toContainText("Not a student any more");
     await go(office, "records/students/S1");
@@ -265,7 +267,7 @@ const STEPS = {
     await expect(ivo.locator(".facts.members").last()).not.toContainText(
       /Version of the roll|Winner/,
     );
-    await takePicture(ivo, "phone_vote");
+    await expectToFit(ivo, "phone_vote");
     for (const option of ["for", "against"]) await act(ivo, "records/votes/1", `Vote: ${option}`);
     await expect(linked(ivo, "Ballots")).toHaveText([/against/]);
     await act(office, "records/votes/1", "Cancel vote", {Reason: "A wrong motion"});
@@ -275,7 +277,7 @@ const STEPS = {
   async "two tellers count a confidential vote"({office, ivo, node}) {
     await go(ivo, "records/votes/2");
     await expectWithoutScrolling(ivo, button(ivo, "Vote confidentially: Lind"));
-    await takePicture(ivo, "phone_confidential");
+    await expectToFit(ivo, "phone_confidential");
     await click(ivo, "Vote confidentially: Lind");
     await expect(dialogOf(ivo)).toContainText("can see who chose what");
     await expect(dialogOf(ivo).getByRole("textbox")).toHaveCount(0);
@@ -299,7 +301,7 @@ const STEPS = {
     await expect(dialogOf(office).locator(".facts")).toHaveText(/Okafor0Lind2abstain0Spoiled0/);
     await expect(dialogOf(office)).not.toContainText(/Ivo|Ines/);
     await expect(office.getByRole("heading", {name: /^Counts/})).toHaveCount(0);
-    await takePicture(office, "count");
+    await expectToFit(office, "count");
     await node.cli("roles", IVO, "--give", "teller");
     await node.cli("roles", "Second peer", "--take", "reads_confidential_ballots");
     await click(ivo, "Sign the count");
@@ -314,7 +316,7 @@ const STEPS = {
       JSON.stringify([{action: "sign_count", vote: "2", counts: [0, 2, 0], spoiled: 0}]),
     );
     await see(office, "Lind is elected.");
-    await takePicture(office, "vote");
+    await expectToFit(office, "vote");
   },
 
   async "a revoked teacher and voter needs attention, and Rights words the search"({

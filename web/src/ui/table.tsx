@@ -159,7 +159,9 @@ export function Table<V>(props: TableProps<V>): VNode {
               index === 0 ? (
                 <th scope="row">{column.cell(row)}</th>
               ) : (
-                <td class={column.class}>{column.cell(row)}</td>
+                <td class={column.class} data-title={column.title}>
+                  {column.cell(row)}
+                </td>
               ),
             )}
           </tr>
