@@ -476,7 +476,7 @@ export const STEPS = {
     await expect(zoe.locator(".side .count")).toHaveCount(0);
     for (const [index, option] of ["for", "Okafor", "for", "for"].entries())
       await vote(ivo, index + 1, option);
-    await see(ivo, "Ballots are open");
+    await see(ivo, "Everyone sees these ballots");
     await see(ivo, "You have voted: for.");
     await expect(ivo.getByRole("heading", {name: /Confidential ballots|Counts/})).toHaveCount(0);
     await expect(fact(ivo, "No")).toHaveCount(0);

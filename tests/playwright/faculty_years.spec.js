@@ -102,6 +102,7 @@ const STEPS = {
     await expect(steps).toHaveCount(2);
     await send(node, enrol("C1", "S1"), enrol("C2", "S2"));
     await expect(steps).toHaveText(["Join the waiting list"]);
+    await expect(fact(office, "Enrolled without a term")).toHaveCount(0);
   },
 
   async "a cancellation promotes the student who waits"({office, zoe, node}) {
@@ -219,6 +220,9 @@ const STEPS = {
   async "a graduate fetches her certificates, and cannot enrol"({office, zoe, node}) {
     await go(office, "records/students/S1");
     await expect(enrolSteps(office)).toHaveCount(2);
+    await expect(office.locator("main div.loading, main [aria-busy=true]")).toHaveCount(0);
+    await expect(button(office, /^Allow resit: Optics/)).toBeVisible();
+    await expect(office.getByText("Add degree")).toHaveCount(0);
     await act(office, "records/students/S1", "Has graduated");
     await expect(button(office, "Readmit")).toBeVisible();
     await expect(enrolSteps(office)).toHaveCount(0);

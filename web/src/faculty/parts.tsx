@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {Row} from "jotchain/types";
 import {walletId} from "../state/session";
-import {listPublicRows} from "./cells";
+import {listPublicRows, readCell} from "./cells";
 import type {FacultyParts} from "./index";
 import {Offers, isEnrolled, readOffer} from "./offers";
 import {listFailingActions} from "./standing";
@@ -46,7 +46,10 @@ export async function readRegistrarParts(
   const runs = term
     ? await listPublicRows("course_runs", {study_term: term.key, course}, signal)
     : [];
-  return {record: () => ({omitted: listFailingActions(!!term, runs.map(readOffer).at(0))})};
+  const failing = listFailingActions(!!term, runs.map(readOffer).at(0));
+  // A course counts only those who have enrolled before the first term.
+  const hasNoCount = (row: Row<unknown>): boolean => !!term && !readCell("courses", row, "taken");
+  return {record: (row) => ({omitted: hasNoCount(row) ? [...failing, "taken"] : failing})};
 }
 
 /** In a term, a student enrols among its offers, where she sees which of them can take her. */
@@ -59,7 +62,9 @@ export async function readStudentParts(
     if (!isEnrolled(student) || (term && isStudent)) return ENROLLING;
     return term ? [] : ["join_waiting_list"];
   }
-  return {record: (student) => ({omitted: listOmitted(student)})};
+  const listDegree = (student: Row<unknown>): string[] =>
+    readCell("students", student, "study_status") === "graduated" ? [] : ["create_degree_award"];
+  return {record: (student) => ({omitted: [...listOmitted(student), ...listDegree(student)]})};
 }
 
 export async function readParts(table: string, signal: AbortSignal): Promise<FacultyParts> {

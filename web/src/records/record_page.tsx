@@ -220,7 +220,7 @@ function Record(props: Props & Found): VNode {
     ({column}) => !omitted.includes(column.scope.name),
   );
   const showLinked = (some: typeof links): VNode => (
-    <Referring record={record} links={some} derived={props.derived} />
+    <Referring record={record} links={some} derived={props.derived} omitted={omitted} />
   );
   const shows = (column: Column): boolean =>
     isOrdinary(column) && !omitted.some((name) => columnOf(collection, name) === column.name);

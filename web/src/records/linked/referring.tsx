@@ -36,9 +36,11 @@ const ROWS_MAX = 10;
 /** Rows with bars or buttons are of use only together. */
 const LONG_ROWS_MAX = 25;
 
-/** `derived` has the results of the derived columns of the record. */
-type Props = {record: RecordName; links: Link[]; derived: unknown};
-type ListProps = Link & {id: string};
+/** `derived` has the results of the derived columns of the record.  `omitted` names functions. */
+type Props = {record: RecordName; links: Link[]; derived: unknown; omitted: string[]};
+/** `create` is the function with which the user can add a row. */
+type AddingLink = Link & {create?: LedgerFunction};
+type ListProps = AddingLink & {id: string};
 
 /** Whether the user's roles allow an action on these rows. */
 const hasTasks = ({column}: Link): boolean =>
@@ -55,12 +57,11 @@ function fillIn(columns: Column[], [name, ...rest]: string[], id: string): objec
   return {[name]: column.isList ? [value] : value};
 }
 
-function findAdding({column}: Link): LedgerFunction | undefined {
+function findAdding({column}: Link, omitted: string[]): LedgerFunction | undefined {
   const create = listAdding(column.scope.name).find((one) => describeAction(one.name)?.verb);
+  if (!create || !mayCall(create.name) || omitted.includes(create.name)) return undefined;
   // The new record would not be in this list if only an action can set the reference.
-  return create && mayCall(create.name) && makeCellDraft(create, column.path[0])
-    ? create
-    : undefined;
+  return makeCellDraft(create, column.path[0]) ? create : undefined;
 }
 
 /** Names the column if the table has several that refer to the same table. */
@@ -69,8 +70,7 @@ const nameReference = ({columns, column}: Link): string =>
     ? ` (${column.label})`
     : "";
 
-function AddButton({isInMenu, ...link}: ListProps & {isInMenu?: boolean}): VNode | null {
-  const create = findAdding(link);
+function AddButton({isInMenu, create, ...link}: ListProps & {isInMenu?: boolean}): VNode | null {
   if (!create) return null;
   const record = fillIn(link.columns, link.column.path, link.id);
   return (
@@ -83,7 +83,8 @@ function AddButton({isInMenu, ...link}: ListProps & {isInMenu?: boolean}): VNode
 
 type SectionProps = ListProps & {derived: unknown; onCount: (count: number) => void};
 
-function ReferringList({columns, column, id, derived, onCount}: SectionProps): VNode | null {
+function ReferringList(props: SectionProps): VNode | null {
+  const {columns, column, id, create, derived, onCount} = props;
   const collection = column.scope.name;
   const filters = [{member: column.name, refers: id}];
   const topics = listReferringTopics(column, id);
@@ -127,7 +128,7 @@ function ReferringList({columns, column, id, derived, onCount}: SectionProps): V
           {nameReference({columns, column})}{" "}
           {query.data && <small>{formatNumber(query.data.total)}</small>}
         </h2>
-        <AddButton {...{columns, column, id}} />
+        <AddButton {...{columns, column, id, create}} />
       </div>
       <Comment text={commentOfCollection(collection)} />
       <Loaded query={query}>
@@ -161,11 +162,11 @@ function ReferringList({columns, column, id, derived, onCount}: SectionProps): V
 
 const identify = ({column}: Link): string => `${column.scope.name}.${column.name}`;
 
-type MenuProps = {id: string; links: Link[]; counts: ReadonlySignal<Map<string, number>>};
+type MenuProps = {id: string; links: AddingLink[]; counts: ReadonlySignal<Map<string, number>>};
 
 /** Only this part reads `counts`, so the answer for one table does not render all others again. */
 function AddMenu({id, links, counts}: MenuProps): VNode | null {
-  const empty = links.filter((link) => counts.value.get(identify(link)) === 0 && findAdding(link));
+  const empty = links.filter((link) => counts.value.get(identify(link)) === 0 && link.create);
   if (empty.length === 0) return null;
   return (
     <div class="buttons unprinted">
@@ -179,7 +180,8 @@ function AddMenu({id, links, counts}: MenuProps): VNode | null {
 }
 
 /** The tables in which the user has work come first.  Those without rows share one menu. */
-export function Referring({record: {key: id}, links, derived}: Props): VNode {
+export function Referring({record: {key: id}, derived, omitted, ...props}: Props): VNode {
+  const links = props.links.map((link) => ({...link, create: findAdding(link, omitted)}));
   const counts = useSignal(new Map<string, number>());
   const withTasks = links.filter(hasTasks);
   return (
