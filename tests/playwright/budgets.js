@@ -53,9 +53,6 @@ function measure(warning) {
   const misfits = [];
   for (const text of all.filter(({parentElement}) => !isInGrid(parentElement))) {
     const clip = findClip(text.parentElement);
-    const pinned = text.parentElement.closest("tr")?.querySelector(".row-actions");
-    if (pinned && getComputedStyle(pinned).position === "sticky" && !pinned.contains(text))
-      clip.right = Math.min(clip.right, pinned.getBoundingClientRect().left);
     for (const {0: word, index} of text.data.matchAll(/[\p{L}\d]+/gu)) {
       const range = new Range();
       range.setStart(text, index);
@@ -90,8 +87,14 @@ function measure(warning) {
   };
 }
 
+/** Runs in the browser.  A table takes some frames to adapt to a new width. */
+async function waitForLayout() {
+  for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+}
+
 /** Checks a screen that only a longer story reaches, and takes its picture. */
 export async function expectToFit(page, name) {
+  await page.evaluate(waitForLayout);
   await takePicture(page, name);
   expect.soft((await page.evaluate(measure)).misfits.join(", "), name).toBe("");
 }
@@ -148,6 +151,7 @@ export class Tour {
     await this.#settle();
     for (const size of [DESKTOP, PHONE]) {
       await page.setViewportSize(size);
+      await page.evaluate(waitForLayout);
       const found = await page.evaluate(measure, warning?.source);
       const title = `${this.name}_${name}_${language}_${size.width}`;
       const faults = [

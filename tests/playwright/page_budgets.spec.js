@@ -124,13 +124,28 @@ test.describe(() => {
 test.describe(() => {
   test.use({nodeScript: "faculty_office.py"});
 
-  test("a student and a teacher", async ({browser, usualRegister: node}) => {
+  const PEOPLE = {student: "Ines Duarte", teacher: "Ivo Petrov", registrar: "Wen Tanaka"};
+
+  /** Returns the wallets of the student and of the teacher. */
+  async function giveRoles(node) {
+    await node.cli("roles", PEOPLE.student, "--give", "student", "--take", "teacher,senate");
+    await node.cli("roles", "Anna Lindqvist", "--give", "registrar,teacher,senate");
     const wallets = Object.entries(await node.get("/v1/state/wallets"));
     const findWallet = (name) => wallets.find(([, one]) => one.name === name)[0];
+    return [PEOPLE.student, PEOPLE.teacher].map(findWallet);
+  }
+
+  async function visitAs(browser, node, tours, prefix = "") {
+    for (const [role, screens] of Object.entries(tours)) {
+      const page = await browser.newPage();
+      await signIn(page, {...node, walletFile: `${node.folder}/${PEOPLE[role]}.jwe`});
+      await new Tour(page, prefix + role).visit(screens);
+    }
+  }
+
+  test("a student and a teacher", async ({browser, usualRegister: node}) => {
     const submit = (...words) => node.cli("submit", ...words);
-    await node.cli("roles", "Ines Duarte", "--give", "student", "--take", "teacher,senate");
-    await node.cli("roles", "Anna Lindqvist", "--give", "registrar,teacher");
-    const [account, teacher] = ["Ines Duarte", "Ivo Petrov"].map(findWallet);
+    const [account, teacher] = await giveRoles(node);
     await submit(
       "create_student",
       "id=S1",
@@ -149,8 +164,8 @@ test.describe(() => {
     }
     await submit("enrol_student", "course=C1", "student=S1");
     const result = `records/results/${encodeURIComponent('["C1","S1",1]')}`;
-    const tours = {
-      "Ines Duarte": [
+    await visitAs(browser, node, {
+      student: [
         {name: "home", address: "home"},
         {name: "own", address: "records/students/S1"},
         {name: "courses", address: "records/courses"},
@@ -162,17 +177,50 @@ test.describe(() => {
         },
         {name: "result", address: result},
       ],
-      "Ivo Petrov": [
+      teacher: [
         {name: "home", address: "home"},
         {name: "course", address: "records/courses/C1"},
         {name: "results", address: "records/results"},
         {name: "grade", address: result, open: [CORRECT]},
       ],
+    });
+  });
+
+  test("a term with long names", async ({browser, usualRegister: node}) => {
+    const [account, teacher] = await giveRoles(node);
+    const name = "Maximiliane Freifrau von Hohenberg-Schwarzenfeld";
+    const department = "Physics";
+    const deadline = "2099-01-01T00:00:00Z";
+    const courses = {
+      C1: "Einführung in die Wahrscheinlichkeitstheorie und Statistik für das Lehramt an Gymnasien",
+      C2: "Optics",
     };
-    for (const [name, screens] of Object.entries(tours)) {
-      const page = await browser.newPage();
-      await signIn(page, {...node, walletFile: `${node.folder}/${name}.jwe`});
-      await new Tour(page, name === "Ivo Petrov" ? "teacher" : "student").visit(screens);
-    }
+    const actions = [
+      {action: "begin_term", name: "Wintersemester 2026/27"},
+      {action: "create_student", record: {id: "S1", name, department, account}},
+      ...Object.entries(courses).flatMap(([id, title]) => [
+        {action: "create_course", record: {id, name: title, department, teacher, capacity: 30}},
+        {action: "offer_course", course: id, enrol_until: deadline},
+        {action: "enrol_student", course: id, student: "S1"},
+      ]),
+      {action: "add_voter", account: teacher},
+      {
+        action: "open_vote",
+        subject: "Dean",
+        closes: deadline,
+        quorum: 1,
+        majority: "simple",
+        candidates: [`Prof. Dr. ${name}`, "Lind"],
+      },
+    ];
+    await node.cli("submit", JSON.stringify(actions));
+    const student = {name: "student", address: "records/students/S1"};
+    const course = {name: "course", address: "records/courses/C1"};
+    const tours = {
+      student: [student, course, {name: "courses", address: "records/courses"}],
+      teacher: [{name: "vote", address: "records/votes/1"}],
+      registrar: [student, course],
+    };
+    await visitAs(browser, node, tours, "long_");
   });
 });

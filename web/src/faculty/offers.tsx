@@ -14,7 +14,8 @@ import {t} from "../texts";
 import "../texts/en/register";
 import {formatNumber, labelOf, showDirections} from "../texts/format";
 import {Button, Heading, Note} from "../ui/basics";
-import {Table, type TableColumn} from "../ui/table";
+import {FittedTable} from "../ui/fitted_table";
+import type {TableColumn} from "../ui/table";
 import {Loaded} from "../widgets/loaded";
 import {findTableColumn, listPublicRows, readCell} from "./cells";
 import {type Offer, type Standing, findStanding} from "./standing";
@@ -147,7 +148,7 @@ function OfferTable({lines, student}: {lines: Line[]; student: string}): VNode {
     },
   ];
   const rows = lines.map((value) => ({key: value.course, value, height: value.run.height}));
-  return <Table class="offers" {...{rows, columns}} scrolls />;
+  return <FittedTable class="offers" {...{rows, columns}} />;
 }
 
 const nameTerm = ({term}: Study): string => textOf(readCell("study_terms", term, "name"));

@@ -120,7 +120,7 @@ function Tick({keys, label, selection}: TickProps): VNode {
   );
 }
 
-type TableProps<V> = {
+export type TableProps<V> = {
   rows: Row<V>[];
   columns: TableColumn<V>[];
   class?: string;

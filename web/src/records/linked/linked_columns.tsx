@@ -3,7 +3,7 @@
 import {isSealed} from "jotchain/disclosures";
 import {type Column, isMain, isSignOff, isTechnical} from "../../registers/columns";
 import {listTitleColumns, makeTitleWithout} from "../../registers/titles";
-import {memberOf} from "../../state/descriptions";
+import {describeCollection, memberOf} from "../../state/descriptions";
 import {singularOf} from "../../state/labels";
 import {linkToRecord} from "../../state/router";
 import {showDirections} from "../../texts/format";
@@ -33,7 +33,7 @@ const makeTitleColumn = ({name, scope}: Column): GridColumn => ({
 
 /**
  * Leaves out the empty and the hidden columns, and puts the title in place of a technical key.  If
- * the table has main columns, a phone shows only those.
+ * the table has main columns, a phone shows only those and the key.
  */
 export function reduceColumns(
   [first, ...others]: GridColumn[],
@@ -47,10 +47,12 @@ export function reduceColumns(
       !isEmptyIn(rows, column!) && !isHiddenIn(rows, column!) && !inTitle.includes(column!.name),
   );
   const hasMain = kept.some(({column}) => isMain(column!));
+  const {key} = describeCollection(reference.scope.name);
+  const isNeeded = (column: Column): boolean => isMain(column) || key.includes(column.name);
   return [
     isTitled ? makeTitleColumn(reference) : first,
     ...kept.map((one) =>
-      hasMain && !isMain(one.column!) ? {...one, class: `${one.class ?? ""} wide`} : one,
+      hasMain && !isNeeded(one.column!) ? {...one, class: `${one.class ?? ""} wide`} : one,
     ),
   ];
 }
