@@ -26,7 +26,7 @@ def _run_oxlint(paths: list[str]) -> str:
 
 
 def _run_shellcheck(paths: list[str]) -> str:
-    return run("shellcheck", "--format=gcc", "--", *paths)
+    return run("shellcheck", "--format=gcc", "--external-sources", "--", *paths)
 
 
 def _group(paths: list[str], key: Callable[[str], Path]) -> dict[Path, list[str]]:
