@@ -73,7 +73,10 @@ inline void for_each(const std::function<void(const Json& contract)>& visit) {
     visit(replace_part(sound, rest, nullptr));
     const auto parts = INT64_MAX - rest;
     for (std::int64_t part = 0; part < parts; ++part)
-        for (const Json* damage : damages) visit(replace_part(sound, rest = part, damage));
+        for (const Json* damage : damages) {
+            rest = part;
+            visit(replace_part(sound, rest, damage));
+        }
     std::uint64_t seed = 1;
     const auto draw = [&seed](std::size_t count) {
         seed = (seed * 6'364'136'223'846'793'005U) + 1;

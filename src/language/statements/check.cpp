@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "base/assert.hpp"
 #include "base/base64url.hpp"
 #include "base/loose_json.hpp"
 #include "registers/service_name.hpp"
@@ -56,8 +57,9 @@ Json shorten_wallet(Json wallet) {
 
 std::int64_t count_undisclosed(const Change& change) {
     return std::ranges::count_if(change.entry.digests, [&](const DigestPlace& place) {
-        const Record& holder = place.is_reason ? change.reasons : *change.after;
-        return !holder.secrets.at(place.digest)->value;
+        const Record* holder = place.is_reason ? &change.reasons : change.after;
+        JOT_ASSERT(holder != nullptr);  // any other digest is in a value, which no erasure has
+        return !holder->secrets.at(place.digest)->value;
     });
 }
 

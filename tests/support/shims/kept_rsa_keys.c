@@ -15,6 +15,7 @@
 static long take_number(void) {
     const char* const counter = getenv("USED_RSA_KEYS");
     const int file = counter ? open(counter, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666) : -1;
+    if (file < 0) return -1;
     const long number = write(file, "+", 1) == 1 ? lseek(file, 0, SEEK_CUR) : -1;
     close(file);
     return number;
@@ -31,12 +32,15 @@ static void* read_key(const char* path) {
 
 static void write_key(const char* path, const void* key) {
     int (*print)(FILE*, const void*) = dlsym(RTLD_DEFAULT, "i2d_PrivateKey_fp");
-    char unfinished[4200];
-    snprintf(unfinished, sizeof unfinished, "%s.XXXXXX", path);
-    FILE* const file = fdopen(mkstemp(unfinished), "w");
-    if (file == NULL) return;
-    const int is_written = print(file, key);
-    if (fclose(file) == 0 && is_written) rename(unfinished, path);
+    char* unfinished = NULL;
+    if (asprintf(&unfinished, "%s.XXXXXX", path) < 0) abort();
+    const int descriptor = mkstemp(unfinished);
+    FILE* const file = descriptor < 0 ? NULL : fdopen(descriptor, "w");
+    if (file != NULL) {
+        const int is_written = print(file, key);
+        if (fclose(file) == 0 && is_written) rename(unfinished, path);
+    }
+    free(unfinished);
 }
 
 void* EVP_PKEY_Q_keygen(void* context, const char* query, const char* type, ...) {
@@ -50,9 +54,10 @@ void* EVP_PKEY_Q_keygen(void* context, const char* query, const char* type, ...)
     const long number = strcmp(type, "RSA") == 0 ? take_number() : -1;
     if (number < 0) return generate(context, query, type, size);
 
-    char path[4096];
-    snprintf(path, sizeof path, "%s/%zu_%ld.der", getenv("KEPT_RSA_KEYS"), size, number);
+    char* path = NULL;
+    if (asprintf(&path, "%s/%zu_%ld.der", getenv("KEPT_RSA_KEYS"), size, number) < 0) abort();
     void* key = read_key(path);
     if (key == NULL && (key = generate(context, query, type, size)) != NULL) write_key(path, key);
+    free(path);
     return key;
 }

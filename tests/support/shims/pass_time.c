@@ -20,7 +20,9 @@ static int (*wait_for_signal)(pthread_cond_t*, pthread_mutex_t*, clockid_t, cons
 __attribute__((constructor)) static void map_file(void) {
     read_clock = dlsym(RTLD_NEXT, "clock_gettime");
     wait_for_signal = dlsym(RTLD_NEXT, "pthread_cond_clockwait");
-    const int file = open(getenv("PASSED_SECONDS"), O_RDONLY);
+    const char* const path = getenv("PASSED_SECONDS");
+    const int file = path ? open(path, O_RDONLY) : -1;
+    if (file < 0) abort();
     passed = mmap(NULL, sizeof *passed, PROT_READ, MAP_SHARED, file, 0);
     if (passed == MAP_FAILED) abort();
     close(file);
