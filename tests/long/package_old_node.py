@@ -44,7 +44,7 @@ wait_until_idle([founder, running, absent])
 absent.kill(signal.SIGTERM)
 
 for version in 2, 1, 2:  # the second command cancels the first
-    using(NEW, founder).cli("network", "params", "--protocol-version", version)
+    using(NEW, founder).cli("network", "params", "--protocol-version", version, "--yes")
     plan = founder.get("/v1/state/params/next")
     assert plan["protocol_version"] == version
 last = plan["from"] - 1

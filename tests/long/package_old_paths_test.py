@@ -13,7 +13,7 @@ def test_an_old_node_opens_nothing_by_a_path() -> None:
     program, old, student = unpack_program("6761c5f"), Node("old"), Key("alice")
     reader = using(program, old).new_wallet("reads_results,reads_students")
     new = using(NEW, Node("new")).create_network("Faculty", *reader, *student.registration("student"), key="founder",
-                                                 template="faculty").start("--alone")
+                                                 template="faculty", protocol=3).start("--alone")
     new.cli("submit", TESTS / "contracts/four_calls.json")
     row = {"course": "C001", "student": "S001"}
     new.cli("submit", "update_student", "id=S001", f"account={student.id}", "reason=Invited")

@@ -97,13 +97,14 @@ def check_upgrade(old, new):
         run("rm", "-r", first.home / "state", first.home / "private_index", *first.home.glob("read_model.db*"))
     if old_version == "0.6.0":
         run("rm", "-r", first.home / "state")
-    if old_version in ("0.5.0", "0.6.0"):  # they have the same data format
+    if old_version in ("0.5.0", "0.6.0", "0.7.0"):  # they have the same data format
         register(first.start(port=first.port), 4)
         assert "Student 3" in first.cli("state", "students")
         return
 
     # The old program would take the converted private values for damaged, so it must refuse the directory.
-    refusal = subprocess.run([harness.JOTCHAIN, "node", "--home", first.home], capture_output=True, text=True, env=harness.ENV)
+    refusal = subprocess.run([harness.JOTCHAIN, "node", "--home", first.home], capture_output=True, text=True,
+                             env=harness.ENV, timeout=120)
     assert refusal.returncode and "format_version: it has version 2" in refusal.stderr, refusal
     assert (first.home / "private.log").read_bytes() == values
 
