@@ -206,8 +206,10 @@ def check_upgrade(debian: int, has_package: bool) -> None:
     server, place = boot(debian, "old.internal"), f"/mnt/old_{debian}_{has_package}"
     program = server.unpack(OLD_ARCHIVE)
     (server.root / "root").chmod(0o755)  # 0.4.0 needs this
-    if has_package:  # the machine has no mirror, so the archive supplies what the package needs
-        server.run("sh", "-c", "cd /root/archive; cp -n lib/*.so* /usr/lib/*-linux-gnu; cp libexec/[cr]* /usr/bin")
+    if has_package:  # the machine has no mirror, so the archives supply what the packages need
+        for archive in OLD_ARCHIVE, ARCHIVE:
+            server.unpack(archive)
+            server.run("sh", "-c", "cd /root/archive; cp -n lib/*.so* /usr/lib/*-linux-gnu; cp libexec/[cr]* /usr/bin")
         install_package(server, OLD_PACKAGE)
         program = "jotchain"
     link = server.set_up("--backup-to", place, *NETWORK, program=program, https=INTERNAL)
