@@ -15,6 +15,7 @@
 #include "store/config_location.hpp"
 #include "store/data_format.hpp"
 #include "store/format_0.hpp"
+#include "store/ownership.hpp"
 #include "wallet/openssl_memory.hpp"
 #include "workbench/calls.hpp"
 
@@ -37,7 +38,6 @@ void add_commands(cli::CommandLine& line) {
 #define GROUP(name, summary, example) line.add_group({name, summary, {}, example});
 #define COMMAND(name) add_##name(line);
 #include "programs/jotchain/commands.def"
-#include "store/ownership.hpp"
 #undef SECTION
 #undef GROUP
 #undef COMMAND

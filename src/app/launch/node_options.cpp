@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "launch/node_options.hpp"
 
+#include <unistd.h>
+
 #include <filesystem>
 #include <fstream>
 #include <limits>

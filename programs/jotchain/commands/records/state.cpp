@@ -43,7 +43,7 @@ void show_record_counts(const Node& node) {
 }
 
 /// Adds the states of the cells and the derived columns, which only the read model has.
-Json complete_record(const Node& node, const ledger::RecordKey& key, Json record,
+Json complete_record(const Node& node, const contract::RecordKey& key, Json record,
                      bool has_derived) {
     try {
         RecordReader reader{node, request_collection(node, key.collection)};

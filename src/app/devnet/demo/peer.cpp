@@ -6,6 +6,7 @@
 #include "client/records.hpp"
 #include "client/transactions.hpp"
 #include "client/wallets/wallet_location.hpp"
+#include "contract/contract.hpp"
 #include "http/http_client.hpp"
 #include "os/random.hpp"
 #include "os/whole_file.hpp"

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "api/contracts/contract_reviews.hpp"
+#include "base/loose_json.hpp"
 #include "client/client.hpp"
 #include "client/contracts/contract_registration.hpp"
 #include "client/contracts/upload_plan.hpp"
