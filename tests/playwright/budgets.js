@@ -53,6 +53,10 @@ function measure(warning) {
   const misfits = [];
   for (const text of all.filter(({parentElement}) => !isInGrid(parentElement))) {
     const clip = findClip(text.parentElement);
+    const row = text.parentElement.closest("tr:not(.fitted.cards tr)");
+    const buttons = row?.querySelector(".row-actions");
+    if (buttons && !buttons.contains(text))
+      clip.right = Math.min(clip.right, buttons.getBoundingClientRect().left);
     for (const {0: word, index} of text.data.matchAll(/[\p{L}\d]+/gu)) {
       const range = new Range();
       range.setStart(text, index);

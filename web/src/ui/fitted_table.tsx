@@ -7,7 +7,7 @@ import {Table, type TableProps} from "./table";
 export function FittedTable<V>(props: Pick<TableProps<V>, "rows" | "columns" | "class">): VNode {
   const ref = useRef<HTMLDivElement>(null);
   const [hasCards, setCards] = useState(false);
-  /** The width that the table had when it was last no list of cards. */
+  /** The width that the rows need as a table.  It cannot be measured while they are cards. */
   const needed = useRef(0);
   function measure(): void {
     const box = ref.current!;
