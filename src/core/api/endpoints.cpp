@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// The endpoints of the HTTP API: first their handlers, then the table.  The table decides which
-// requests get 403, 404, 405 or 415, so a handler does not check that.  The folder `services`
-// has further rows.
+// The table of the HTTP API, after the handlers that only pass a request on.  The table decides
+// which requests get 403, 404, 405 or 415, so a handler does not check that.  The folder
+// `services` has further rows.
 #include "api/endpoints.hpp"
 
-#include <algorithm>
 #include <array>
 #include <limits>
-#include <optional>
 #include <span>
 
 #include "api/access/backup_access.hpp"
@@ -22,18 +20,20 @@
 #include "api/events/changes.hpp"
 #include "api/functions/functions.hpp"
 #include "api/handler_checks.hpp"
+#include "api/json_response.hpp"
 #include "api/openapi.hpp"
 #include "api/problems.hpp"
 #include "api/records/attached_files.hpp"
+#include "api/records/chain_reads.hpp"
 #include "api/records/change_log.hpp"
 #include "api/records/documents.hpp"
 #include "api/records/entry_search.hpp"
 #include "api/records/identifiers.hpp"
 #include "api/records/keys.hpp"
 #include "api/records/lists.hpp"
-#include "api/records/old_blocks.hpp"
 #include "api/records/private_values.hpp"
 #include "api/records/proofs.hpp"
+#include "api/records/seeded_files.hpp"
 #include "api/records/totals.hpp"
 #include "api/records/trails.hpp"
 #include "api/respond.hpp"
@@ -45,17 +45,14 @@
 #include "api/services/login_endpoints.hpp"
 #include "api/services/plain_endpoints.hpp"
 #include "api/services/published_endpoints.hpp"
-#include "api/status/future_block.hpp"
 #include "api/status/health.hpp"
 #include "api/status/protocol_switch.hpp"
 #include "api/status/sign_on_status.hpp"
 #include "api/status/sites.hpp"
 #include "api/status/status.hpp"
-#include "api/status/stop_guard.hpp"
 #include "api/status/waiting_views.hpp"
+#include "api/submissions.hpp"
 #include "api/vouchers/voucher_endpoints.hpp"
-#include "base/bencode.hpp"
-#include "base/torrent.hpp"
 #include "chain/genesis.hpp"
 #include "ledger/limits.hpp"
 
@@ -65,79 +62,6 @@ using base::Fault;
 using base::Json;
 
 namespace {
-
-Response document(const Json& json) {
-    return {200, "application/json", base::write_json(json) + '\n', {}};
-}
-
-/// The height in the query's parameter `from`, by default that of the tip.
-std::optional<std::int64_t> from_height(const ChainRequest& request) {
-    const auto from = query_value(request.query, "from");
-    return from ? parse_number(*from) : request.tip.height().value;
-}
-
-// ---- blocks and records ----
-
-Response list_blocks(const ChainRequest& request) {
-    constexpr std::int64_t kCountMax = 50;
-    const auto count = query_value(request.query, "count");
-    const auto height = from_height(request);
-    const auto blocks = count ? parse_number(*count) : 20;
-    if (!height || !blocks || *blocks < 1 || *blocks > kCountMax)
-        return bad_request("`from` must be a height, and `count` a number from 1 to 50.");
-    return document(blocks_document(request.tip, {*height}, *blocks));
-}
-
-/// Finds blocks of the best chain by height, and blocks of all branches by id.
-Response get_block(const ChainRequest& request) {
-    const auto& tip = request.tip;
-    const auto& wanted = request.path.at("block");
-    if (const auto height = parse_number(wanted); height && wanted.size() < 16) {
-        if (*height > tip.height().value) return not_found("There is no block " + wanted + " yet.");
-        // A node that has started from a snapshot has block 0 too.
-        if (*height == 0)
-            return document(block_document(**request.blocks.find(tip.network.hash), tip.state));
-        return document(block_document(read_executed_block(tip, {*height}), tip.state));
-    }
-    const auto id = base::id_from_hex<base::BlockId>(wanted);
-    if (!id) return refused({Fault::bad_hex, "expected the height or the id of a block"});
-    const auto* block = request.blocks.find(id->hash);
-    if (block != nullptr && (*id == tip.network || (*block)->height() >= first_with_receipts(tip)))
-        return document(block_document(**block, tip.state));
-    if (const auto height = find_archived(tip, *id))
-        return document(block_document(read_executed_block(tip, *height), tip.state));
-    return not_found("This node has no block with this id.");
-}
-
-/// Admins need these collections on a node without a read model too.
-/// A client must not take the newest state for that of the block which it has named.
-Response refuse_at() {
-    return bad_request("This endpoint reads only the newest block. Pass `at` and `key` to "
-                       "GET /v1/records/{collection}.");
-}
-
-Response get_protocol_collection(const ChainRequest& request) {
-    if (query_value(request.query, "at")) return refuse_at();
-    const auto& name = request.path.at("collection");
-    if (auto refusal = refuse_unknown_collection(name, request.tip.state))
-        return std::move(*refusal);
-    if (!contract::is_protocol_collection(name))
-        return not_found("This endpoint returns only collections of the protocol. To list " + name +
-                         " page by page, use GET /v1/records/" + name + '.');
-    const bool omits_keys = name == "wallets" && query_value(request.query, "keys") == "false";
-    return document(collection_document(request.tip.state, name, omits_keys ? "jwk" : ""));
-}
-
-Response get_record(const ChainRequest& request) {
-    if (query_value(request.query, "at")) return refuse_at();
-    const auto& state = request.tip.state;
-    const auto& collection = request.path.at("collection");
-    if (contract::is_name(collection))
-        if (const auto record = state.get({collection, request.path.at("key")}))
-            return {200, "application/json", std::string{*record} + '\n', {}};
-    if (auto refusal = refuse_unknown_collection(collection, state)) return std::move(*refusal);
-    return not_found("There is no such record in " + collection + '.');
-}
 
 Response get_changes(const ChainRequest& request) {
     return list_changes(request.tip, request.query);
@@ -159,12 +83,10 @@ Outcome get_function(const NodeRequest& request) {
 
 /// JOSE libraries use this to find the key that `kid` names.
 Response get_jwks(const ChainRequest& request) {
-    auto response = document(jwks_document(request.tip.state));
+    auto response = json_response(jwks_document(request.tip.state));
     response.type = "application/jwk-set+json";
     return response;
 }
-
-// ---- the node ----
 
 Outcome get_page(const NodeRequest&) { return PageFile{"index.html"}; }
 Outcome get_style_sheet(const NodeRequest&) { return PageFile{"main.css"}; }
@@ -226,7 +148,7 @@ Outcome get_welcome(const NodeRequest& request) {
     if (!request.info.peer_address.empty()) json.set("peer_address", request.info.peer_address);
     if (const auto& sign_on = request.info.sign_on)
         json.set("sign_on", Json::object({{"label", sign_on->label}}));
-    return document(json);
+    return json_response(json);
 }
 
 Outcome open_tunnel(const NodeRequest& request) {
@@ -238,15 +160,15 @@ Outcome open_tunnel(const NodeRequest& request) {
 Outcome get_network(const NodeRequest& request) {
     auto json = network_document(request.view, request.info);
     json.set("closed", chain::is_closed(*request.view.genesis));
-    return document(json);
+    return json_response(json);
 }
 
 Outcome get_status(const NodeRequest& request) {
-    return document(status_document(request.view, request.info));
+    return json_response(status_document(request.view, request.info));
 }
 
 Outcome get_sites(const NodeRequest& request) {
-    return document(describe_sites(request.view, request.info));
+    return json_response(describe_sites(request.view, request.info));
 }
 
 Outcome get_switch_warnings(const NodeRequest& request) {
@@ -255,11 +177,13 @@ Outcome get_switch_warnings(const NodeRequest& request) {
         json && base::has_members(*json, {"actions"}) ? json->find("actions")->array() : nullptr;
     if (actions == nullptr || actions->size() > ledger::kActionsMax)
         return bad_request(R"(The body must be {"actions":[ACTION,…]}, with at most 64 actions.)");
-    return document(
+    return json_response(
         Json::object({{"warnings", warn_of_switch(*actions, request.view, request.info)}}));
 }
 
-Outcome get_chain(const NodeRequest& request) { return document(chain_document(request.view)); }
+Outcome get_chain(const NodeRequest& request) {
+    return json_response(chain_document(request.view));
+}
 
 Outcome get_events(const NodeRequest& request) {
     auto wanted = parse_event_request(request.http.query);
@@ -280,111 +204,7 @@ Outcome get_wallet(const NodeRequest& request) {
     auto wallet = ledger::find_wallet(state, *id);
     if (!wallet) wallet = ledger::find_wallet_by_key(state, base::KeyId{id->hash});
     if (!wallet) return not_found(std::string{base::rule(Fault::unknown_wallet).text});
-    return document(wallet_document(request.view, *wallet));
-}
-
-Outcome list_torrents(const NodeRequest& request) {
-    constexpr std::string_view kEnding = ".v1.torrent";
-    Json::Array torrents;
-    for (const auto& [name, text] : *request.info.torrent_files)
-        if (name.ends_with(kEnding))
-            torrents.push_back(Json::object(
-                {{"v1", name}, {"v2", name.substr(0, name.size() - kEnding.size()) + ".torrent"}}));
-    return document(Json::object({{"torrents", std::move(torrents)}}));
-}
-
-/// Names this node as the tracker, and possibly as a web seed (BEP 19), so that a BitTorrent client
-/// needs only this file.
-Outcome get_torrent(const NodeRequest& request) {
-    const auto file = request.info.torrent_files->find(request.path.at("file"));
-    if (file == request.info.torrent_files->end())
-        return not_found("This node has no such torrent.");
-    auto text = base::with_announce(*file->second, "http://" + request.http.host + "/announce");
-    if (!text) return problem(500, "Internal Server Error");
-    if (request.info.tls.web_seeds && request.http.tls) {
-        auto members = *base::parse_bencode(*text)->dict();
-        // Clients append the name.  With the URL of the file, libtorrent 2.0 would append it too.
-        members.emplace("url-list", "https://" + request.http.host + "/v1/files/");
-        *text = base::write_bencode(members);
-    }
-    return Response{200, "application/x-bittorrent", *text, {}};
-}
-
-/// Only a file that has a torrent is served, so the name cannot lead to any other file.
-Outcome get_seeded_file(const NodeRequest& request) {
-    if (auto attached = get_attached_file(request)) return std::move(*attached);
-    const auto& name = request.path.at("file");
-    const auto stem = name.substr(0, name.find('.'));
-    const bool is_encrypted = stem.size() == 32;
-    if (name != stem + (is_encrypted ? ".bin" : ".txt") ||
-        !request.info.torrent_files->contains(stem + ".torrent"))
-        return not_found("This node seeds no such file.");
-    return SeededFile{name};
-}
-
-/// Returns a SubmitToken or a refusal.  `earlier` has the tokens before it in its batch.
-Outcome read_submission(std::string_view text, const NodeRequest& request,
-                        std::span<const std::string_view> earlier = {}) {
-    auto submitted = contract::parse_sd_jwt(text);
-    if (!submitted) return refused(submitted.error());
-    auto& [token, disclosures] = *submitted;
-    if (token.size() > ledger::kEntryBytesMax) return refused(Fault::token_too_large);
-    if (!disclosures.empty() && !request.http.loopback && !request.http.tls)
-        return problem(403, "Forbidden", "Send private values only over HTTPS.");
-    if (auto refusal = refuse_for_future_block(token, request.view)) return std::move(*refusal);
-    if (auto tx = ledger::parse_tx(token);
-        tx && query_value(request.http.query, "force") != "true") {
-        if (auto refusal = refuse_early_retirement(*tx, request.view)) return std::move(*refusal);
-        if (auto reason = find_network_stop(std::move(*tx), earlier, request.view, request.info);
-            !reason.empty())
-            return problem(kStopsNetwork, std::move(reason));
-    }
-    return Command{SubmitToken{std::move(token), std::move(disclosures)}};
-}
-
-Outcome submit_token(const NodeRequest& request) {
-    std::string_view body = request.http.body;
-    if (body.ends_with('\n')) body.remove_suffix(1);
-    return read_submission(body, request);
-}
-
-Outcome submit_tokens(const NodeRequest& request) {
-    const auto json = base::parse_json(request.http.body);
-    const auto* texts = json && base::has_members(*json, {"transactions"})
-                            ? json->find("transactions")->array()
-                            : nullptr;
-    if (texts == nullptr || texts->empty() || texts->size() > kBatchTransactionsMax ||
-        !std::ranges::all_of(*texts, [](const Json& text) { return text.string() != nullptr; }))
-        return bad_request(R"(The body must be {"transactions":[TOKEN,…]}, with 1 to )" +
-                           std::to_string(kBatchTransactionsMax) + " tokens.");
-    SubmitBatch batch;
-    std::vector<std::string_view> earlier;
-    for (const Json& text : *texts) {
-        // Members copy the private values of a transaction in one message.
-        auto outcome = text.string()->size() > kHttpBodyBytesMax
-                           ? problem(413, "Payload Too Large",
-                                     "A transaction with its private values has at most 128 KiB.")
-                           : read_submission(*text.string(), request, earlier);
-        if (auto* refusal = std::get_if<Response>(&outcome)) {
-            batch.refusal = std::move(*refusal);
-            break;
-        }
-        batch.tokens.push_back(std::get<SubmitToken>(std::get<Command>(std::move(outcome))));
-        earlier.emplace_back(text.string()->data(), batch.tokens.back().token.size());
-    }
-    return batch;
-}
-
-Outcome export_blocks(const NodeRequest& request) {
-    const auto json = base::parse_json(request.http.body);
-    const bool complete = json && base::has_members(*json, {"from", "to"});
-    const auto* from = complete ? json->find("from")->integer() : nullptr;
-    const auto* to = complete ? json->find("to")->integer() : nullptr;
-    if (from == nullptr || to == nullptr)
-        return bad_request(R"(The body must be {"from":HEIGHT,"to":HEIGHT}.)");
-    if (*from >= 0 && *from < request.view.tip->first_height().value)
-        throw chain::BeforeSnapshot{base::Height{*from}};
-    return Command{ExportBlocks{{*from}, {*to}}};
+    return json_response(wallet_document(request.view, *wallet));
 }
 
 // ---- the table ----
