@@ -12,7 +12,6 @@ import {t} from "../../texts";
 import "../../texts/en/register";
 import {Button} from "../../ui/basics";
 import {FittedTable} from "../../ui/fitted_table";
-import {Table} from "../../ui/table";
 import {openActionOn} from "../action_sheets";
 import type {GridColumn, TitledRow} from "../columns";
 import {
@@ -25,9 +24,6 @@ import {
   listPickOffers,
   listStepOffers,
 } from "../offers";
-
-/** More columns would make long cards, so a table without buttons then scrolls as the grid does. */
-const FITTED_COLUMNS_MAX = 8;
 
 /** The rows refer to `parent`. */
 type Props = {parent: RecordName; collection: string; rows: TitledRow[]; columns: GridColumn[]};
@@ -110,11 +106,7 @@ export function LinkedTable(props: Props): VNode {
   const buttons = {title: t.register.rowActions, class: "row-actions unprinted", cell: makeButtons};
   return (
     <div class="linked" aria-busy={isLoading}>
-      {usable.length === 0 && columns.length > FITTED_COLUMNS_MAX ? (
-        <Table rows={rows} columns={columns} scrolls />
-      ) : (
-        <FittedTable rows={rows} columns={usable.length > 0 ? [...columns, buttons] : columns} />
-      )}
+      <FittedTable rows={rows} columns={usable.length > 0 ? [...columns, buttons] : columns} />
       {refusals.length > 0 && (
         <details class="unprinted">
           <summary>{t.register.unavailable}</summary>
