@@ -191,7 +191,7 @@ const STEPS = {
     const reads = await node.cli("reads", "--person", "Ines Duarte", "--json");
     expect(new Set(reads.match(/"[FGHL]\d+"/g))).toEqual(new Set(['"H002"', '"F002"']));
     await page.getByRole("link", {name: "Wordings"}).click();
-    await expect(page.locator("main")).toContainText("you need the role document_editor");
+    await expect(page.locator("main")).toContainText("you need the role Document editor");
     await page.close();
   },
 

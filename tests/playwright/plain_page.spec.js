@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the page leaves out is still within reach, and what it says once is said where it matters.
 import {expect} from "@playwright/test";
-import {click} from "./button_steps.js";
+import {expectToFit} from "./budgets.js";
+import {click, defineButton, saveButton, setUpButtons} from "./button_steps.js";
 import {changeSource, goTo} from "./document_steps.js";
 import {signIn, test} from "./fixtures.js";
 import {follow, openTable} from "./grid.js";
@@ -119,6 +120,15 @@ test("a record and its forms", async ({office, browser, usualRegister: node}) =>
     ]);
   });
 
+  await test.step("Home has its warnings first, and then the tables in their groups", async () => {
+    const groups = 'labels "x-group" { licences: "Permits"; fees: "Permits"; }';
+    await changeSource(node, /$/, groups);
+    await follow(office, "Home");
+    await main.locator("summary", {hasText: "Permits"}).click();
+    await expect(main.locator("details .tables b")).toHaveText(["Fees", "Licences"]);
+    await expect(main.locator(".problems, .tables").first()).toContainText(/backup/i);
+  });
+
   await test.step("the grid warns of a text that is not private", async () => {
     await openTable(office, "Doors");
     await main.locator("tr.new [data-column='0']").click();
@@ -143,4 +153,79 @@ test("a record and its forms", async ({office, browser, usualRegister: node}) =>
     await main.getByRole("link", {name: "Show how"}).click();
     await expect(main.locator(".survival")).toContainText("/#welcome/organisation/");
   });
+});
+
+test("what cannot work says so at once, in her words", async ({office, usualRegister: node}) => {
+  const [main, dialog] = [office.locator("main"), office.getByRole("dialog")];
+
+  await test.step("the only admin is not offered to revoke herself", async () => {
+    await goTo(office, "members");
+    await click(office, "Change: Anna Lindqvist");
+    await expect(dialog.getByRole("button", {name: /…$/})).toHaveText(["Replace a lost key…"]);
+  });
+
+  await test.step("a bad name of a role gets the rule", async () => {
+    await dialog.getByLabel("Another role").fill("Bad role!");
+    await click(dialog, "Save");
+    await expect(dialog).toContainText("Use up to 64 Latin letters, digits and spaces for a role");
+    await click(dialog, "Cancel");
+  });
+
+  await test.step("a record that is referred to cannot be deleted", async () => {
+    await goTo(office, "records/holders/H010");
+    await click(main.locator(".head"), "More");
+    await click(office.locator(":popover-open"), "Delete");
+    await expect(dialog).toContainText("cannot be deleted while a record in Licences refers");
+    await expect(dialog.getByRole("button", {name: /^Delete/})).toHaveCount(0);
+    await office.keyboard.press("Escape");
+  });
+
+  await test.step("a button names the column that its formula cannot fill", async () => {
+    await node.cli("submit", "create_holder", "id=H600", "name=Ada Quill");
+    await node.cli("submit", "create_licence", "id=L600", "holder=H600", "trade=Taxi");
+    await setUpButtons(office, "licences");
+    const add = {"Fees (Licence)": {Amount: "Holder.Deposit"}};
+    await defineButton(office, "licences", {name: "Charge", add});
+    await saveButton(office);
+    await goTo(office, "records/licences/L600");
+    await click(main, "Charge");
+    await expect(dialog.getByText("Amount is missing.", {exact: true})).toBeVisible();
+    await expect(dialog.locator("footer .main")).not.toHaveCSS("opacity", "1");
+    await click(dialog, "Cancel");
+  });
+
+  await test.step("Home does not call an erasure a change", async () => {
+    await node.cli("submit", "erase_holder", "id=H600", 'erased=["name"]');
+    await goTo(office, "home");
+    await expect(main.locator(".feed .details").first()).toHaveText("H600");
+  });
+});
+
+test("a linked table hides nothing", async ({office, usualRegister: node}) => {
+  const columns = Array.from({length: 12}, (_, index) => `reading_${index + 1}`);
+  const declare = (name, rest) => `collection ${name} {
+    key id: string(1..9); holder: ref holders; ${rest} create by clerk;
+  }`;
+  const tables = [
+    declare("calls", "note: text(1..5000);"),
+    declare("visits", `note: text(1..5000); ${columns.map((name) => `${name}: int;`).join(" ")}`),
+  ];
+  await changeSource(node, /$/, tables.join("\n"));
+  const note = "She will bring the missing papers on Monday.\nShe asks for a letter to her bank.";
+  const add = (action, ...values) => node.cli("submit", action, "id=A1", "holder=H001", ...values);
+  const numbers = columns.map((name) => `${name}=1234567`);
+  await add("create_call", `note=${note}`);
+  await add("create_visit", `note=${note}`, ...numbers);
+  await goTo(office, "records/holders/H001");
+  await expect(office.locator(".linked")).toHaveCount(3);
+  await expect(office.locator(".facts.members, .linked").first()).toContainText("Quay Street");
+
+  for (const width of [390, 1366]) {
+    await office.setViewportSize({width, height: 1400});
+    await expectToFit(office, `linked_${width}`);
+    expect(await office.locator(".linked .prose .cell").allInnerTexts()).toEqual([note, note]);
+  }
+  await office.emulateMedia({media: "print"});
+  await office.setViewportSize({width: 680, height: 1400}); // A4 without its margins
+  await expectToFit(office, "linked_printed");
 });

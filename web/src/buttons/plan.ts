@@ -2,6 +2,7 @@
 // Works out what a button would do to each record.  The user sees the plan, and exactly its actions
 // are sent.
 import type {DesignRecordValues} from "jotchain/api";
+import {ArgumentError} from "jotchain/errors";
 import {READERS, isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction, RecordName} from "jotchain/types";
 import {checkFirst} from "../bulk/check";
@@ -13,6 +14,7 @@ import type {TitledRecord} from "../records/action_sheets";
 import {readTitledRecords} from "../records/bulk";
 import {isSame} from "../records/differences";
 import {listFirstStates} from "../registers/rights";
+import {scopeOf} from "../registers/scope";
 import {showKey} from "../registers/titles";
 import {ACTIONS_MAX} from "../state/batch";
 import {memberOf} from "../state/descriptions";
@@ -234,7 +236,8 @@ class Planner {
       // oxlint-disable-next-line no-await-in-loop -- each dry run says how many rows it has taken
       for (const {error} of await checkFirst(rows.slice(0, rowsMax), this.job.calls)) {
         const {planned} = rows.shift()!;
-        if (error) this.#leaveOut(planned, describeFailure(error));
+        const called = this.job.calls[error instanceof ArgumentError ? error.action : 0];
+        if (error) this.#leaveOut(planned, describeFailure(error, scopeOf(called)));
       }
     }
     return all.filter(({key}) => !this.#leftOut.has(key));

@@ -2,6 +2,7 @@
 // The page with the wordings or the buttons of a table.
 import type {ComponentChildren as Children, VNode} from "preact";
 import {useRef} from "preact/hooks";
+import {labelRole} from "../members/roles";
 import {PeopleSheet} from "../rights/people_sheet";
 import {isDeclared} from "../state/descriptions";
 import {hasRole, isManager, me} from "../state/network";
@@ -49,7 +50,7 @@ function OfficeList({template, table, all}: Props & {all: OfficeRecord[]}): VNod
           </Button>
         )}
       </Top>
-      {!mayEdit(template) && <Note kind="lock" title={words.needsRole(role)} />}
+      {!mayEdit(template) && <Note kind="lock" title={words.needsRole(labelRole(role))} />}
       {all.length === 0 && <Empty icon="paper" title={words.none} />}
       <ul class="wordings">
         {all.map(({id, name, office}) => (

@@ -8,7 +8,7 @@ import {listDescriptions} from "../state/descriptions";
 import {findOrganisation, me} from "../state/network";
 import {t} from "../texts";
 import "../texts/en/allowed";
-import {formatList} from "../texts/format";
+import {formatList, spellRole} from "../texts/format";
 import {askManager} from "../widgets/hidden_note";
 import {listAdmins} from "../widgets/values";
 
@@ -18,7 +18,8 @@ export function describeNeed(task: string, roles: string[]): string {
   const advice =
     (roles.some((role) => granted?.includes(role)) && askManager()) ||
     t.allowed.askAdmin(listAdmins());
-  return `${t.allowed.needsRole(task, formatList([...new Set(roles)], "disjunction"))} ${advice}`;
+  const names = formatList([...new Set(roles)].map(spellRole), "disjunction");
+  return `${t.allowed.needsRole(task, names)} ${advice}`;
 }
 
 /** Requires: the user may not change the column of this table, which has several rights. */

@@ -3,7 +3,7 @@
 // them codes and values (docs/HTTP.md, "Reason of a failure").
 import {ArgumentError, RefusedError} from "jotchain/errors";
 import type {Failure} from "jotchain/types";
-import {labelIn, scopeOfCollection} from "../registers/scope";
+import {NO_SCOPE, type Scope, labelIn, scopeOfCollection} from "../registers/scope";
 import {listPredecessors} from "../registers/served_columns";
 import {showKey} from "../registers/titles";
 import {isDeclared, listDescriptions} from "../state/descriptions";
@@ -85,8 +85,13 @@ export function describeRefusal(refusal: Refusal): string {
   return wordReason(subject, refusal);
 }
 
-export const describeFailure = (error: unknown): string =>
-  error instanceof RefusedError ? describeRefusal(error.failure) : describeError(error);
+/** `scope` has the labels of the record that was to be saved. */
+export function describeFailure(error: unknown, scope: Scope = NO_SCOPE): string {
+  if (error instanceof RefusedError) return describeRefusal(error.failure);
+  if (!(error instanceof ArgumentError) || !findRefusedColumn(error)) return describeError(error);
+  const label = labelIn(scope, error.path.slice(1));
+  return error.reason === "is missing" ? t.forms.missing(label) : `${label} ${error.reason}.`;
+}
 
 /** Returns the member of the record that an error or a failure is about, if it names one. */
 export function findRefusedColumn(error: unknown): string | undefined {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {TransactionSummary} from "jotchain/types";
-import {describeAction, describeCollection, isDeclared} from "../state/descriptions";
+import {describeAction, describeCollection, isDeclared, isUpload} from "../state/descriptions";
 import {isOfEditor} from "../state/editors";
 import {collections, isLoneOffice} from "../state/network";
 import {useQuery} from "../state/query";
@@ -36,8 +36,7 @@ function isAboutOneRecord(one: TransactionSummary): boolean {
 function joinRuns(transactions: TransactionSummary[]) {
   const runs: TransactionSummary[] = [];
   for (const one of transactions) {
-    if (/^contract\.(upload|discard)$/.test(one.action)) continue;  // its registration has a line
-    if (isOfEditor(one.action)) continue;
+    if (isUpload(one.action) || isOfEditor(one.action)) continue;
     const last = runs.at(-1);
     const isAlike = last?.wallet === one.wallet && last.action === one.action &&
       !isAboutOneRecord(last) && !isAboutOneRecord(one);

@@ -6,6 +6,7 @@ import type {Difference} from "../records/differences";
 import {compareVersions} from "../records/history";
 import {isSignOff, listColumns} from "../registers/columns";
 import {findTitles, showKey, showValue} from "../registers/titles";
+import {describeAction} from "../state/descriptions";
 import {mayReadAny} from "../state/network";
 import {VALUES_ONLY, listVersions, readRecord} from "../state/records";
 import {t} from "../texts";
@@ -43,7 +44,10 @@ export async function describeChange(
   const [title] = row ? await findTitles(collection, [row], signal) : [showKey(collection, key)];
   const index = versions.findIndex((version) => version.transaction === transaction);
   const [after, before] = [versions[index]?.value, versions[index + 1]?.value];
-  const changes = (before && after ? compareVersions(collection, before, after) : [])
+  const isErasure = versions[index]?.actions?.some(
+    ({name}) => describeAction(name)?.verb === "erase",
+  );
+  const changes = (before && after && !isErasure ? compareVersions(collection, before, after) : [])
     .filter(({column}) => !isSignOff(column))
     .map(describeDifference);
   return (

@@ -10,7 +10,7 @@ import {Note} from "../ui/basics";
 import {Field} from "../ui/field";
 import {neededApprovals} from "./common";
 import {limitRoles} from "./role_limit";
-import {toRoleName} from "./role_name";
+import {isRoleName, toRoleName} from "./role_name";
 import {
   describeReading,
   isImportant,
@@ -224,5 +224,6 @@ export function RoleFields({chosen, offered, isNewcomer, isServer}: FieldsProps)
 export function readChosenRoles(form: HTMLFormElement): string[] {
   const data = new FormData(form);
   const typed = data.getAll("further_role").flatMap((text) => toRoleName(String(text)) || []);
+  if (!typed.every(isRoleName)) throw new Error(t.members.badRole);
   return [...new Set([...data.getAll("role").map(String), ...typed])];
 }

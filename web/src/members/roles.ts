@@ -21,7 +21,7 @@ import {
 import {template} from "../state/template";
 import {t} from "../texts";
 import "../texts/en/members";
-import {capitalise, formatList, labelOf} from "../texts/format";
+import {capitalise, formatList, labelOf, spellRole} from "../texts/format";
 import {describeRights, listDeclaredTables, readTableRights, selectRights} from "./table_rights";
 
 const READS = "reads_";
@@ -54,7 +54,7 @@ export function labelRole(role: string) {
     template.value.roles.includes(role) ||
     (isReading(role) && isDeclared(name));
   if (hasLabel) return labelOf(name);
-  return textOf(memberOf(t.members.editors, role)) || name.replace(/(?<=[^_])_(?=[^_])/g, " ");
+  return textOf(memberOf(t.members.editors, role)) || spellRole(name);
 }
 export const describeDuties = (roles: string[]) =>
   roles

@@ -4,7 +4,7 @@ import {registerWallet, restoreWallet, revokeWallet, setKey, setRoles} from "jot
 import type {Action, JoinRequest} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {save} from "../state/changes";
-import {type Participant, organisations, status, welcome} from "../state/network";
+import {type Participant, admins, organisations, status, welcome} from "../state/network";
 import {linkTo, navigate, route} from "../state/router";
 import {t} from "../texts";
 import {showInvisible} from "../texts/names";
@@ -117,9 +117,10 @@ export const MemberSheet = ({member}: MemberProps) =>
       <Button onClick={() => showDialog(<LostKeySheet member={member}/>)}>
         {t.members.lostKey}…
       </Button>
-      <Button class="danger" onClick={() => showDialog(<RevokeSheet member={member}/>)}>
-        {t.members.revoke}…
-      </Button>
+      {admins.value.some(({id}) => id !== member.id) &&
+        <Button class="danger" onClick={() => showDialog(<RevokeSheet member={member}/>)}>
+          {t.members.revoke}…
+        </Button>}
     </div>
   </Sheet>;
 

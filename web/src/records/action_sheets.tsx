@@ -13,7 +13,7 @@ import {Field} from "../forms/fields";
 import {useOwnRecords} from "../forms/own_records";
 import {ReaderFields, findObstacle, listFurtherReaders} from "../forms/readers";
 import {Reason, ReasonField} from "../forms/reason";
-import {describeFailure} from "../forms/refusals";
+import {describeFailure, describeRefusal} from "../forms/refusals";
 import {makeUpdate, withoutRevision} from "../forms/revisions";
 import {fitsStep} from "../registers/rights";
 import {labelChoice, labelIn, rankIn, scopeOf, scopeOfCollection} from "../registers/scope";
@@ -413,6 +413,12 @@ export function openAction(task: Task): void {
 }
 
 export function openActionOn(offer: Offer, record: TitledRecord): void {
+  if (offer.refusal)
+    return showDialog(
+      <Sheet title={`${offer.label}: ${record.title}`}>
+        <Note kind="lock" title={describeRefusal(offer.refusal)} />
+      </Sheet>,
+    );
   // Nothing can be done with a deleted record, so the list follows.
   const leaves = offer.verb === "delete" && !offer.argument;
   const showList = (): void => navigate(linkToList(record.collection));

@@ -5,7 +5,7 @@ import {isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction, RecordName} from "jotchain/types";
 import {isLeftOut} from "../forms/left_out";
 import {completeForDryRun, withRequiredReason} from "../forms/reason";
-import {type Refusal, isAboutOwner, isAboutReferences, isAboutRevision} from "../forms/refusals";
+import {type Refusal, isAboutOwner, isAboutRevision} from "../forms/refusals";
 import {makeUpdate, revisionOf} from "../forms/revisions";
 import {fitsStep, identifyStep, joinSteps, listOwnSteps} from "../registers/rights";
 import {typeOfRecord} from "../registers/served_types";
@@ -194,9 +194,7 @@ export async function findRefusal(
     return isAboutRevision(await run({...update, revision: -1})) ? undefined : refusal;
   }
   const complete = makeCallFor(called, record);
-  // The references to a record are on its page, and its form says that they prevent a deletion.
-  if (isDescribed && complete)
-    return run(complete).then((refusal) => (isAboutReferences(refusal) ? undefined : refusal));
+  if (isDescribed && complete) return run(complete);
   if (!isForeign(record)) return;
   const example = isDescribed &&
     called.examples[0] && {

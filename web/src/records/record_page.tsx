@@ -4,7 +4,7 @@ import type {CellStates, Collection, Row, Version} from "jotchain/types";
 import type {VNode} from "preact";
 import {describeNeed} from "../forms/missing_rights";
 import {StoredReaders, listFurtherReaders} from "../forms/readers";
-import {describeRefusal, isAboutOwner} from "../forms/refusals";
+import {describeRefusal, isAboutOwner, isAboutReferences} from "../forms/refusals";
 import {findCreate, revisionOf, takesRevision} from "../forms/revisions";
 import {type Column, toCurrentForm} from "../registers/columns";
 import {isStoredPrivately} from "../registers/derived";
@@ -158,10 +158,13 @@ function listOthersSteps({collection, stored}: TitledRecord): string[][] {
     .map(({label, roles}) => [label, describeNeed(t.allowed.using(label), roles)]);
 }
 
+/** References prevent most deletions, so the page names them only to a user who asks for one. */
+const isOffered = ({refusal}: Offer): boolean => !refusal || isAboutReferences(refusal);
+
 /** A note already says that a record belongs to another organisation. */
 function Unavailable({offers, record}: {offers: Offer[]; record: TitledRecord}): VNode | null {
   const refused = offers
-    .filter(({refusal}) => refusal && !isAboutOwner(refusal))
+    .filter((offer) => !isOffered(offer) && !isAboutOwner(offer.refusal))
     .map(({label, refusal}) => [label, describeRefusal(refusal!)])
     .concat(listOthersSteps(record));
   return !refused.length ? null : (
@@ -211,7 +214,7 @@ function Record(props: Props & Found): VNode {
   );
   const owner = isForeign(record) && findOwner(record);
   const usable = offers.filter(
-    ({refusal, sign, verb}) => !refusal && !sign && !(verb === "erase" && props.isErased),
+    (offer) => isOffered(offer) && !offer.sign && !(offer.verb === "erase" && props.isErased),
   );
   const toButton = (offer: Offer): VNode => (
     <OfferButton key={identifyOffer(offer)} {...{offer, record, value}} />

@@ -8,7 +8,7 @@ import {showWithSource} from "../designer/column_sheets";
 import {isInitial, listDeclaredColumns} from "../designer/columns";
 import {Conditions, isCompleteCondition} from "../designer/conditions";
 import {SelectField, TextField, Tick} from "../designer/controls";
-import {toRoleName} from "../members/role_name";
+import {isRoleName, toRoleName} from "../members/role_name";
 import {isPowerful} from "../members/roles";
 import {
   type TableRights,
@@ -295,7 +295,8 @@ export function NewRoleSheet({first}: {first: string}): JSX.Element {
   const [table, setTable] = useState(first);
   const role = toRoleName(name);
   async function submit(): Promise<boolean> {
-    if (!/^[a-z]\w{0,63}$/.test(role) || isPowerful(role)) throw new Error(words.badRole);
+    if (!isRoleName(role)) throw new Error(t.members.badRole);
+    if (isPowerful(role)) throw new Error(words.takenRole);
     closeDialog();
     await showRoleSheet(role, table);
     return false;

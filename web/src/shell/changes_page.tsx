@@ -3,7 +3,7 @@
 import type {Attention, RecordName} from "jotchain/types";
 import {showKey} from "../registers/titles";
 import {changes} from "../state/change_list";
-import {isHiddenCollection} from "../state/descriptions";
+import {isHiddenCollection, isUpload} from "../state/descriptions";
 import {describeMessage} from "../state/errors";
 import {attention, finalHeight} from "../state/network";
 import {useQuery} from "../state/query";
@@ -12,7 +12,7 @@ import {client, walletId} from "../state/session";
 import {t} from "../texts";
 import "../texts/en/forms";
 import "../texts/en/lost";
-import {formatTime, labelOf} from "../texts/format";
+import {capitalise, describeProtocolAction, formatTime, labelOf} from "../texts/format";
 import {Empty, Heading} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {Badge} from "../widgets/values";
@@ -43,7 +43,8 @@ function linkToFirst(records: RecordName[]) {
 }
 
 const labelActions = ({action, actions}: {action: string; actions: number}): string =>
-  labelOf(action) + (actions > 1 ? ` (${actions})` : "");
+  capitalise(describeProtocolAction(action) ?? labelOf(action)) +
+  (actions > 1 ? ` (${actions})` : "");
 
 /** A refused change has written no record, so the node names those in its arguments. */
 function RefusedItem({change}: {change: Attention["refused"][number]}) {
@@ -91,7 +92,7 @@ export function ChangesPage() {
           ) : (
             <ul class="feed">
               {rows
-                .filter(({id}) => !shown.has(id))
+                .filter(({id, action, refusal}) => !shown.has(id) && (refusal || !isUpload(action)))
                 .map((row) => (
                   <Item
                     title={labelActions(row)}

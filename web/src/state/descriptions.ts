@@ -145,3 +145,6 @@ export const savedViews = computed(() =>
     contract.views.filter(({name, table}) => name && findTable(contract, table)),
   ),
 );
+
+/** A list of changes leaves these out, because the registration that follows has a line. */
+export const isUpload = (action: string): boolean => /^contract\.(upload|discard)$/.test(action);

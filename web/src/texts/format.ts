@@ -27,6 +27,8 @@ export const capitalise = (text: string) => text.charAt(0).toUpperCase() + text.
 export const givenLabels = signal(new Map<string, string>());
 export const inWords = (name: string) => Object.hasOwn(t.labels, name) ? t.labels[name]
   : capitalise(name.replaceAll("_", " ").replace(/^(staff|organisation|contract)\./, "$1: "));
+/** Unlike `inWords`, it keeps the role `admin_` apart from `admin`. */
+export const spellRole = (role: string): string => role.replace(/(?<=[^_])_(?=[^_])/g, " ");
 /** The label for the name of a function, collection or member: "Room bookings". */
 export const labelOf = (name: string) => givenLabels.value.get(name) ?? inWords(name);
 export const labelOfView = (name: string) => givenLabels.value.get(`view:${name}`) ?? name;

@@ -11,6 +11,7 @@ import {describeFailure} from "../../import/remarks";
 import {type Row, isChange} from "../../import/row";
 import {SaveStep} from "../../import/save_step";
 import {Source} from "../../import/source";
+import {labelRole} from "../../members/roles";
 import {findFunction, mayCall} from "../../state/network";
 import {linkTo} from "../../state/router";
 import {t} from "../../texts";
@@ -169,7 +170,10 @@ export function ImportStep({plan, file, onFile, onChange}: Props): JSX.Element {
       );
     if (!mayCall(sheet.action))
       return (
-        <Note kind="lock" title={t.designer.needsRole(findFunction(sheet.action)!.roles[0])}>
+        <Note
+          kind="lock"
+          title={t.designer.needsRole(labelRole(findFunction(sheet.action)!.roles[0]))}
+        >
           {askManager()}
         </Note>
       );

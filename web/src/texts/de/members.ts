@@ -81,6 +81,8 @@ const texts: MemberTexts = {
     damagedLink:
       "Dieser Link ist beschädigt oder gilt für ein anderes Netzwerk. Bitten Sie um einen neuen.",
     everyday: "Alltägliche Rollen",
+    badRole:
+      "Verwenden Sie für eine Rolle bis zu 64 lateinische Buchstaben, Ziffern und Leerzeichen, am Anfang einen Buchstaben.",
     furtherRole: "Weitere Rolle",
     noRole: "Nichts ist ausgewählt. Die Person kann trotzdem alles lesen, was nicht privat ist.",
     opensBallots:
@@ -197,7 +199,9 @@ const texts: MemberTexts = {
     },
     effects: {
       compare: "Vergleichen Sie den Code selbst mit der Person.",
-      revoke: "Dieses Wallet kann nichts mehr signieren. Was es signiert hat, bleibt gültig.",
+      revoke:
+        "Dieses Wallet kann nichts mehr speichern und keine privaten Werte lesen. Seine " +
+        "Änderungen bleiben, und die Sperre lässt sich aufheben.",
       restore: "Wer den Schlüssel dieses Wallets hat, kann wieder mit dessen Rollen signieren.",
       setKey:
         "Wer den neuen Schlüssel hat, handelt unter diesem Namen mit allen Rollen. Der alte gilt " +

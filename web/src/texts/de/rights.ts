@@ -21,8 +21,7 @@ const texts: RightTexts = {
     newRole: "Neue Rolle",
     roleName: "Name der Rolle",
     roleExample: "Zum Beispiel: kasse",
-    badRole:
-      "Verwenden Sie bis zu 64 lateinische Buchstaben, Ziffern und Leerzeichen, am Anfang einen Buchstaben. Die Namen admin, miner, witness und reads … sind vergeben.",
+    takenRole: "Die Namen admin, miner, witness und reads … sind vergeben.",
     firstTable: "Tabelle für ihre ersten Rechte",
     chooseRights: "Rechte wählen",
     ofRole: (role, table) => `Rechte von ${role} in ${table}`,

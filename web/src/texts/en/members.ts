@@ -75,6 +75,7 @@ const texts = {
     requestEnded: "This request was answered or has expired.",
     damagedLink: "This link is damaged, or is for another network. Ask for a new one.",
     everyday: "Everyday roles",
+    badRole: "Use up to 64 Latin letters, digits and spaces for a role, and begin with a letter.",
     furtherRole: "Another role",
     noRole: "Nothing is ticked. This person can still read all that is not private.",
     opensBallots:
@@ -188,7 +189,9 @@ const texts = {
     },
     effects: {
       compare: "Compare the code with the person yourself.",
-      revoke: "This wallet can no longer sign anything. What it signed stays valid.",
+      revoke:
+        "This wallet can no longer save anything or read private values. Its earlier changes " +
+        "stay, and it can be reinstated.",
       restore: "Anyone who has the key of this wallet can sign with its roles again.",
       setKey:
         "The holder of the new key acts under this name, with all its roles. The old key stops " +

@@ -21,8 +21,7 @@ const texts = {
     newRole: "New role",
     roleName: "Name of the role",
     roleExample: "For example: cashier",
-    badRole:
-      "Use up to 64 Latin letters, digits and spaces, and begin with a letter. The names admin, miner, witness and reads … are taken.",
+    takenRole: "The names admin, miner, witness and reads … are taken.",
     firstTable: "Table for its first rights",
     chooseRights: "Choose its rights",
     ofRole: (role: string, table: string): string => `Rights of ${role} in ${table}`,
