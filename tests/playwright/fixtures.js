@@ -2,7 +2,7 @@
 // Each case gets its own node, from the same Python code as the cases of pytest.
 import {spawn} from "node:child_process";
 import {once} from "node:events";
-import {readFileSync} from "node:fs";
+import {readFileSync, statSync, truncateSync} from "node:fs";
 import {createInterface} from "node:readline";
 import {fileURLToPath} from "node:url";
 import {test as base, expect} from "@playwright/test";
@@ -18,6 +18,13 @@ export async function signIn(page, usualRegister, address = "sign-in") {
   await page.locator("input[name=passphrase]").fill(usualRegister.passphrase);
   await page.keyboard.press("Enter");
   await expect(page.locator(".me .face")).toBeVisible();
+}
+
+/** Advances the clocks of the browser and of the node of office_of_years.py. */
+export async function skipTime(page, node, seconds) {
+  const skipped = `${node.folder}/skipped`;
+  truncateSync(skipped, statSync(skipped).size + seconds);
+  await page.clock.setSystemTime((await page.evaluate(() => Date.now())) + 1000 * seconds);
 }
 
 export const test = base.extend({

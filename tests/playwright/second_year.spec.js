@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // One licence from its application to its erasure, with the defaults and without a line of source.
-import {statSync, truncateSync} from "node:fs";
 import {expect} from "@playwright/test";
 import {
   click,
@@ -21,7 +20,7 @@ import {
 import {applyChange, chooseType, finishConversion} from "./columns.js";
 import {goTo} from "./document_steps.js";
 import {addRetentionView, startErasure} from "./erasure_steps.js";
-import {signIn, test} from "./fixtures.js";
+import {signIn, skipTime, test} from "./fixtures.js";
 import {expectCell, follow, openTable, showTable, takePicture, waitUntilSaved} from "./grid.js";
 import {confirmEntry, fillEntry, openEntry, searchReceipt} from "./inbox_steps.js";
 import {
@@ -79,13 +78,10 @@ const WORKBOOK = {
 
 /** The node and the browser get to noon of this day, and the clerk signs in again. */
 async function advanceTo(day, {office, node}) {
-  const readClock = () => office.evaluate(() => Date.now());
-  const skipped = `${node.folder}/skipped`;
   await waitUntilSaved(office);
   await office.goto("about:blank");
-  const seconds = Math.round((Date.parse(`${day}T12:00Z`) - (await readClock())) / 1000);
-  truncateSync(skipped, statSync(skipped).size + seconds);
-  await office.clock.setSystemTime((await readClock()) + 1000 * seconds);
+  const now = await office.evaluate(() => Date.now());
+  await skipTime(office, node, Math.round((Date.parse(`${day}T12:00Z`) - now) / 1000));
   await node.restart();
   await node.cli("resume"); // The node does not believe a jump of its clock.
   await signIn(office, node);

@@ -56,8 +56,8 @@ function Overview() {
       {isLoneOffice.value && <Button href="#organisations">{t.navigation.organisations}</Button>}
       <Button icon="plus" onClick={() => showDialog(<ConnectSheet/>)}>{t.network.connect}</Button>
     </Heading>
-    {isLoneOffice.value && looksAfterNode() && <Survival/>}
     <Advice node={node}/>
+    {isLoneOffice.value && looksAfterNode() && <Survival/>}
     {hasSites && <Sites list={sites}/>}
     <Figures node={node}/>
     {!hasSites && traffic}

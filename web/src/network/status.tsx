@@ -18,11 +18,15 @@ function formatBytes(count: number) {
   return `${(count / size).toLocaleString(t.locale, {maximumFractionDigits: 1})} ${unit}`;
 }
 
+/** The node writes a command between backticks. */
+const markCommands = (text: string): Children =>
+  text.split(/`([^`]+)`/).map((part, index) => index % 2 ? <code>{part}</code> : part);
+
 export function Advice({node}: {node: Status}) {
   const {advice, fetching, last_refusal: refusal, warnings = []} = node;
   const problems = [...fetching ? [t.network.downloading] : [],
     ...[...advice, ...warnings, ...network.value.contract_notices]
-      .map((text) => <span lang="en">{text}</span>)];
+      .map((text) => <span lang="en">{markCommands(text)}</span>)];
   return <>
     {problems.length === 0 && !offlineSince.value && <Note kind="good" title={t.network.works}/>}
     {problems.map((text) => <Note kind="warn" title="">{text}</Note>)}

@@ -55,7 +55,7 @@ function CannotSave() {
 
 export const Warnings = () => <div role="status" class="unprinted">
   {changes.value.map((change) => <ChangeWarnings change={change}/>)}
-  {offlineSince.value &&
+  {offlineSince.value && !status.value?.cannot_save &&
     <Note kind="warn" title={t.changes.offline(formatClock(offlineSince.value))}>
       {me.value && t.changes.offlineAdvice}
     </Note>}

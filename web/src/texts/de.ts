@@ -184,8 +184,8 @@ const texts: Texts = {
     noMiner: (names) => `Kein Knoten, der Änderungen schreibt, ist erreichbar: ${names}. ` +
       "Sagen Sie es der Person, die ihn betreibt. Ihre Änderungen warten.",
     disk: "Die Festplatte des Servers ist voll. Sagen Sie es der Person, die ihn betreibt.",
-    clock: "Die Uhr des Servers scheint falsch zu gehen. Sagen Sie es der Person, die ihn " +
-      "betreibt.",
+    clock: "Der Server war lange aus, oder seine Uhr geht falsch. Sagen Sie es der Person, die " +
+      "ihn betreibt.",
   },
 
   private: {

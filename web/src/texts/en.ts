@@ -119,7 +119,7 @@ const texts = {
     noMiner: (names: string) => `No node that writes changes can be reached: ${names}. ` +
       "Tell the person who runs it. Your changes wait until it is back.",
     disk: "The disk of the server is full. Tell the person who runs it.",
-    clock: "The clock of the server seems to be wrong. Tell the person who runs it.",
+    clock: "The server was off for a long time, or its clock is wrong. Tell the person who runs it.",
   },
 
   private: {
