@@ -52,6 +52,9 @@ WEB_SCHEMA_READERS = (*WEB_VERIFIERS, "members/signed_arguments.ts")
 WEB_SCHEMA = re.compile(
     r'\b(propertiesOf|privateSchema|fileLimits|readDecimalRange)\(|\b[sS]chema\)?[?!]?\.\w|"(properties|enum|format)"|'
     r'\bparams[?!]?\.(properties|required)\b|\.enum\b|\b(minLength|maxLength|minItems|maxItems)\b(?!=)')
+# To a clerk, "public" sounds like the internet.  Values that colleagues can read are "not private".
+WEB_TEXTS = re.compile(r"/texts[/_](en|de)[/._]")
+SAYS_PUBLIC = re.compile(r"(?<![\w.])(public\b|öffentlich)", re.IGNORECASE)
 PRINTS = re.compile(r"\b(stdout|stderr|std::c(out|err|log)|(fmt|std)::print(ln)?|(?<![.>])(printf|puts)(?=\())\b")
 MAY_PRINT = "log store/system_disk"  # the second one ends the process with a message
 # Only the module os may close descriptors, sync files and start processes.  Classes have their own `close` and `fork`,
@@ -200,6 +203,14 @@ def check_web_descriptions(root: pathlib.Path) -> Iterator[str]:
             yield f"{name}: do not read a JSON Schema, as in {found[0]}. Use the `type` that the node serves."
 
 
+def check_web_texts(root: pathlib.Path) -> Iterator[str]:
+    for path in sorted((root / "web/src").rglob("*.ts")):
+        name = str(path.relative_to(root))
+        if WEB_TEXTS.search(name):
+            for text in filter(SAYS_PUBLIC.search, re.findall(r'"[^"\n]*"|`[^`]*`', path.read_text())):
+                yield f"{name}: say “not private” in {text}"
+
+
 def check_folders(root):
     for folder in sorted({path.parent for path in sources(root)}):
         topics = {re.sub(r"_(test|fixture)$", "", path.stem) for path in folder.iterdir()}
@@ -224,7 +235,8 @@ def sources(root):
 
 
 def check(root):
-    out, used = [*check_folders(root), *check_web_layers(root), *check_web_descriptions(root)], set()
+    out = [*check_folders(root), *check_web_layers(root), *check_web_descriptions(root), *check_web_texts(root)]
+    used = set()
     (modules, layer_of), reserved = read_modules(root, out), template_names(root)
     for path in sources(root):
         name = str(path.relative_to(root))
@@ -332,6 +344,8 @@ def self_test():
         "web/src/table/x.ts": ["await client.contracts();", "do not read the stored description"],
         "web/src/table/y.ts": ['if (column.schema.type === "integer") return;', "do not read a JSON Schema"],
         "web/src/table/z.ts": ["const names = called.params.required;", "do not read a JSON Schema"],
+        "web/src/texts/en/a.ts": ['const texts = {public: "It is public."};', "say “not private”"],
+        "web/src/buttons/texts_de.ts": ["const text = `Öffentlich: ${names}`;", "say “not private”"],
         "web/src/unlisted/u.ts": ["export {};", "add the folder unlisted"],
         "src/foundation/CMakeLists.txt": ["jot_module(base PURE USES node)", "because app is a higher layer"],
         "src/protocol/CMakeLists.txt": ["jot_module(rules PURE USES base)\njot_module(clock)", "clock must be PURE"],

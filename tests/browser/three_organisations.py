@@ -18,6 +18,7 @@ from harness import FOLDER, wait_for
 from key_limits import list_key_sizes
 from waiting_services import WaitingService
 
+HAS_NETWORK = """!!document.querySelector("nav.side [href='#network']")"""
 browser, tally = Browser(), Tally()
 
 
@@ -33,6 +34,8 @@ def list_wallets(node: WaitingService) -> dict[str, tuple[str | None, list[str]]
 def join(node: WaitingService, organisation: str, name: str) -> CountedPage:
     page, code = ask_to_join(browser, tally, node.link, organisation, name)
     page.check_accessibility("setup_code")
+    ada.front()
+    ada.wait("the network in the menu", HAS_NETWORK)
     let_in(ada, code, "clerk", "Tools")
     page.see(name, ".me")
     node.wait_until_ready()
@@ -44,6 +47,7 @@ forest = run_setup("forest")
 ada = found_network(browser, tally, forest.link, "Timber", "Bergs Försäljning", "Ada Berg")
 assert forest.wait_until_ready().get("/v1/welcome")["closed"] and not ada.run("location.hash").count("setup")
 ada.see_no("The network depends on")
+assert not ada.run(HAS_NETWORK)
 show_next_step(ada)
 ada.see("The network depends on the node “Bergs Försäljning node”.")
 ada.check_accessibility("survival_alone")

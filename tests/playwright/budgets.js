@@ -16,6 +16,7 @@ const NETWORK_WORDS = {
   en: /\b(nodes?|networks?|participants?|blocks?|final|miners?|witness(es)?|organisations?|contracts?|functions?|operators?|HSM)\b/gi,
   de: /\b(Knoten|Netz(werk)?(e?s)?\b|Teilnehm|Bl[oö]ck|endgültig|Miner|Zeuge|Organisation|Vertr[aä]g|Funktion(en)?\b|Betreiber|HSM)\p{L}*/giu,
 };
+const PUBLIC = /(?<!\p{L})(public\b|öffentlich)/giu;
 
 /** Runs in the browser.  `warning` is the source of a pattern for the texts that no budget counts. */
 function measure(warning) {
@@ -43,7 +44,9 @@ function measure(warning) {
   };
   const warnings = !warning
     ? []
-    : [...root.querySelectorAll(".note, p")].filter((one) => RegExp(warning).test(one.textContent));
+    : [...root.querySelectorAll(".note, p, li")].filter((one) =>
+        RegExp(warning).test(one.textContent),
+      );
   const texts = listTexts(root);
   const counted = texts.filter(
     ({parentElement: parent}) =>
@@ -164,6 +167,7 @@ export class Tour {
         ...found.misfits,
         ...(found.text.match(/\p{L}+_\p{L}+/gu) ?? []).map((raw) => `raw name: ${raw}`),
         ...(found.text.match(NETWORK_WORDS[language]) ?? []).map((word) => `network: ${word}`),
+        ...(found.text.match(PUBLIC) ?? []),
         ...found.folded.map((text) => `folded: ${text}`),
         warning && !found.isWarned && `not before the button: ${warning}`,
       ];

@@ -81,9 +81,23 @@ test.describe(() => {
       {name: "certificates", address: "certified/licences"},
       {name: "role", address: "rights", open: [/: .*[Cc]lerk.* (in|bei) /]},
       {name: "invite", address: "members", open: [/^(Invite a colleague|.* einladen)$/]},
+      {name: "revoke", address: "members", open: [CHANGE_IVO, /^(Revoke|Sperren)…$/]},
+      {
+        name: "publish",
+        address: "records/licences",
+        open: [MORE, /^(Publish|Veröffentlichen)$/],
+        warning: /without signing in|ohne Anmeldung/,
+      },
+      {
+        name: "form",
+        address: "records/holders",
+        open: [MORE, /^(Form for outsiders|Formular für .*)$/],
+      },
+      {name: "published", address: "published"},
       {name: "new", address: "design"},
       {name: "settings", address: "settings"},
-      // These two list a whole page of rows, and are read from the top.
+      // These three list a whole page of rows, and are read from the top.
+      {name: "changes", address: "changes", mayBeLong: true},
       {name: "log", address: "change-log", mayBeLong: true},
       {name: "earlier", address: "as-of/2099-01-01/holders", mayBeLong: true},
       {name: "reads", address: "reads"},
@@ -219,7 +233,16 @@ test.describe(() => {
     const tours = {
       student: [student, course, {name: "courses", address: "records/courses"}],
       teacher: [{name: "vote", address: "records/votes/1"}],
-      registrar: [student, course],
+      registrar: [
+        student,
+        course,
+        {
+          name: "open",
+          address: "records/votes",
+          open: [/^(Open vote|Abstimmung eröffnen)$/],
+          warning: NOT_ERASABLE,
+        },
+      ],
     };
     await visitAs(browser, node, tours, "long_");
   });

@@ -212,7 +212,7 @@ test.describe("an office from setup", () => {
     });
 
     await test.step("an existing view gets a calculated column", async () => {
-      await openTable(office, "Public list of Licences");
+      await openTable(office, "List of Licences");
       await chooseInMenu(office, "Publish");
       await dialog.getByLabel("Holder", {exact: true}).uncheck();
       await dialog.getByLabel("Expires (private)").check();

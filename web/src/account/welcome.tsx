@@ -152,7 +152,7 @@ function Adopt({invitation}: {invitation: Invitation}) {
 const Lost = ({args: [, wallet, name = ""]}: PageProps) => !isOutside.value ? <Apply isLost/>
   : wallet ? <Apply isLost lostWallet={wallet} lostName={isValidName(name) ? name : undefined}/>
   : <Card title={t.account.lost}>
-    <p>{t.closed.askForLink}</p><p>{t.organisations.lostKey}</p><Footer/>
+    <p>{t.closed.askForLink}</p><Footer/>
   </Card>;
 
 /** #welcome/record/KEY, and then the organisation if the person joins one. */

@@ -161,6 +161,9 @@ const texts: ColumnTexts = {
       "collection.check_removed": "In $1 entfällt die Prüfung „$2“.",
       "derived.new": "$1 wird als $2 berechnet. Abgezeichnet und belegt werden nur die Eingaben.",
       "derived.removed": "$1 entfällt. Kein gespeicherter Wert ändert sich.",
+      "form.new":
+        "Das Formular $1 ist neu: Alle können ohne Anmeldung $2 für $3 einsenden. Es muss erst " +
+        "eingeschaltet werden, und jede Einsendung wird angenommen oder abgelehnt.",
       "formula.new": "$1 wird als $2 berechnet.",
       "formula.changed": "$1 wird als $2 statt als $3 berechnet.",
       "formula.outdated": "Die Einträge von $1 werden danach neu berechnet.",
@@ -171,6 +174,9 @@ const texts: ColumnTexts = {
       "member.unique": "$1 muss in jedem Eintrag anders sein.",
       "member.not_unique": "$1 darf in mehreren Einträgen gleich sein.",
       "rights.condition": "Das gilt für Einträge mit $1.",
+      "view.published":
+        "Die Ansicht $1 kann veröffentlicht werden: Alle können dann ohne Anmeldung $2 in $3 " +
+        "lesen. Sie muss erst eingeschaltet werden.",
       "program.changed": "Die Aktion $1 erhält ein neues Programm.",
     },
   },

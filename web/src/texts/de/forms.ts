@@ -8,7 +8,7 @@ const texts: FormTexts = {
     hint: "Der Knoten der Organisation signiert für diese Person.",
     account: "Dienstkonto",
     accountHint:
-      "Ein Programm nutzt dieses Konto mit einem API-Schlüssel, und der Knoten signiert dafür.",
+      "Ein Programm nutzt dieses Konto mit einem API-Schlüssel, und der Server signiert dafür.",
     withOwnKey: (callers) => `${callers}, mit eigenem Schlüssel`,
     needsOwnKey:
       "Dafür brauchen Sie einen eigenen Schlüssel, aber der Knoten signiert für Sie. " +
@@ -177,7 +177,7 @@ const texts: FormTexts = {
       "Verknüpfte Einträge und Zertifikate behalten ihre Werte. Haken Sie dafür die Zeilen " +
       "in der Tabelle an, und wählen Sie „Mit allen verknüpften Einträgen löschen“.",
     eraseEffect: (day) =>
-      `Alle Server entfernen die privaten Werte am ${day}. Bis dahin stehen sie im ` +
+      `Am ${day} werden die privaten Werte entfernt. Bis dahin stehen sie im ` +
       `Verlauf und in früheren Ständen, sodass Sie sie nach einem Irrtum neu eingeben können.`,
     untick: "Wählen Sie ab, was Sie aufbewahren müssen",
     onlyEarlier: (label) =>

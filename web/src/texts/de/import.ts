@@ -5,7 +5,7 @@ const texts: ImportTexts = {
   import: {
     steps: ["Datei", "Spalten", "Prüfen", "Speichern"],
     signIn: "Melden Sie sich an, um eine Tabelle zu importieren",
-    noFunctions: "Dieses Netzwerk hat noch keine Funktionen",
+    noFunctions: "Es gibt noch keine Tabellen",
     notAllowed: "Das dürfen Sie nicht verwenden.",
     needsRole: (roles: string, admins: string) =>
       `Dafür brauchen Sie eine dieser Rollen: ${roles}. Fragen Sie einen Admin: ${admins}.`,
@@ -47,9 +47,9 @@ const texts: ImportTexts = {
         no_choices: "Geben Sie mindestens einen Wert zur Auswahl an.",
         no_meaning: "Geben Sie an, was die Abzeichnung bedeutet, mit höchstens 100 Zeichen.",
         no_label: "Eine Spalte braucht einen Namen.",
-      })[code] ?? `Der Knoten lehnt das ab. Er meldet auf Englisch: ${message}`,
+      })[code] ?? `Der Server lehnt das ab. Er meldet auf Englisch: ${message}`,
     refusedSize:
-      "Der Knoten oder ein Proxy davor lehnt eine so große Datei ab. Teilen Sie sie auf.",
+      "Der Server oder ein Proxy davor lehnt eine so große Datei ab. Teilen Sie sie auf.",
     sheet: "Tabellenblatt",
     headerRow: "Kopfzeile",
     picture: {

@@ -8,7 +8,7 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     title: "Dienstkonten brauchen eine einmalige Vorbereitung.",
     about: (name) =>
       `Dabei wird „${name}“ als Organisation der Dienstkonten eingetragen, mit Ihnen als ` +
-      "Leitung. Alle Personen und dieser Knoten behalten ihre Rollen.",
+      "Leitung. Alle Personen und dieser Server behalten ihre Rollen.",
     permanent:
       "Das lässt sich nicht rückgängig machen. Andere Admins können danach weder Ihr Wallet " +
       "sperren noch seinen Schlüssel ersetzen.",
@@ -65,7 +65,9 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
       "einen Admin.",
     hasAsked: "Wenn Sie schon ein Wallet erstellt haben, melden Sie sich damit an.",
     anAdmin: "einem Admin",
-    askForLink: "Bitten Sie einen Admin um den Link, mit dem Sie Ihren Schlüssel ersetzen.",
+    askForLink:
+      "Bitten Sie einen Admin um den Link, mit dem Sie Ihren Schlüssel ersetzen. Hat eine " +
+      "Leitung Sie aufgenommen, bitten Sie stattdessen diese um ein neues Wallet.",
     noNews:
       "Diese Seite erfährt nicht, ob eine Anfrage abgelehnt wurde. Fragen Sie nach, " +
       "wenn es lange dauert.",

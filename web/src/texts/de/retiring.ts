@@ -58,7 +58,7 @@ const texts: RetiringTexts = {
       "Die Stilllegung löscht die Angaben einer Einsendung nicht. Lehnen Sie sie dazu ab:",
     whatGoes: "Was gelöscht wird",
     valuesGo: (day) =>
-      `Alle privaten Werte, Dateien und Begründungen werden gelöscht, auch die von gelöschten Einträgen, früheren Fassungen und entfernten Spalten. Alle Stellen entfernen sie am ${day} von ihren Rechnern.`,
+      `Alle privaten Werte, Dateien und Begründungen werden gelöscht, auch die von gelöschten Einträgen, früheren Fassungen und entfernten Spalten. Am ${day} werden sie entfernt.`,
     whatStays: "Was dauerhaft gespeichert bleibt",
     publicStay: (table, columns) => `Die nicht privaten Werte von ${table}: ${columns}`,
     othersStay: [

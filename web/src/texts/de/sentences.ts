@@ -36,7 +36,7 @@ const texts: NodeSentences = {
 
   "audience.owner": "privat, für die eigene Organisation und die von ihr genannten",
   "audience.role": "privat, für alle Lesenden der Tabelle",
-  "audience.everyone": "öffentlich",
+  "audience.everyone": "nicht privat",
 
   "callers.or": "oder $1",
   "callers.roles": "Wallets mit der Rolle $1",
@@ -51,7 +51,7 @@ const texts: NodeSentences = {
     "Das Zertifikat für $1 hat ein anderes `until`. Die ausgestellten behalten ihren letzten " +
     "Tag.",
   "certificate.stated":
-    "Ein Zertifikat für $1 endet am Tag in $2, der beim Ausstellen öffentlich wird. Eines, das " +
+    "Ein Zertifikat für $1 endet am Tag in $2, der nach dem Ausstellen nicht privat ist. Eines, das " +
     "ohne letzten Tag ausgestellt wurde, ist nach diesem Tag veraltet.",
   "certificate.rows": "Neue Zertifikate für $1 zeigen verknüpfte Zeilen aus $2 mit $3.",
   "certificate.rows_ended":

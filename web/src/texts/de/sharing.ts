@@ -8,7 +8,7 @@ const texts: SharingTexts = {
     none: "Es gibt noch kein Dienstkonto.",
     noneAdvice:
       "Legen Sie für jedes Programm eines an, etwa für einen Webshop oder einen Bericht in Excel.",
-    unavailable: "Dieser Knoten kann zurzeit keine Dienstkonten verwenden.",
+    unavailable: "Dieser Server kann zurzeit keine Dienstkonten verwenden.",
     add: "Neues Dienstkonto",
     create: "Anlegen und Schlüssel zeigen",
     name: "Name des Programms",
@@ -52,7 +52,7 @@ const texts: SharingTexts = {
     revokeEffect:
       "Ein Programm mit diesem Schlüssel kann nichts mehr lesen oder speichern. Das lässt sich nicht zurücknehmen.",
     restored:
-      "Dieser Knoten wurde aus einer Sicherung wiederhergestellt. API-Schlüssel gelten erst wieder, wenn Sie sie bestätigen.",
+      "Dieser Server wurde aus einer Sicherung wiederhergestellt. API-Schlüssel gelten erst wieder, wenn Sie sie bestätigen.",
     restoredAdvice:
       "Ein Schlüssel, der nach der Sicherung widerrufen wurde, kann wieder in der Liste stehen. Widerrufen Sie ihn zuerst.",
     confirm: "Schlüssel bestätigen",
@@ -88,15 +88,15 @@ const texts: SharingTexts = {
     noReference: "Nein",
     file: "Eine Datei",
     columnsHint:
-      "Kreuzen Sie mindestens eine an. Ein Formular kann nach drei Dateien fragen, aber nicht nach Personen oder berechneten Werten. Was sonst fehlt, wird beim Annehmen ergänzt. Für ein Pflichtfeld wählen Sie in der Tabelle im Menü seiner Spalte „Pflichtangabe“.",
+      "Kreuzen Sie mindestens eine an. Was sonst fehlt, wird beim Annehmen ergänzt. Für ein Pflichtfeld wählen Sie in der Tabelle im Menü seiner Spalte „Pflichtangabe“.",
     isDeclared: "Dieses Formular ist schon so eingerichtet.",
     change: "Formular ändern",
     remove: "Formular entfernen",
     removeEffect:
-      "Danach kann kein Knoten dieses Formular mehr anbieten. Wartende Einsendungen bleiben im Posteingang.",
-    cannotShow: "Dieser Knoten kann das Formular nicht anbieten.",
+      "Das Formular lässt sich danach nicht mehr anbieten. Wartende Einsendungen bleiben im Posteingang.",
+    cannotShow: "Dieser Server kann das Formular nicht anbieten.",
     willSend: "Alle werden das folgende Formular absenden können.",
-    waits: "Jede Einsendung wartet auf diesem Knoten, bis sie angenommen oder abgelehnt wird.",
+    waits: "Jede Einsendung wartet auf diesem Server, bis sie angenommen oder abgelehnt wird.",
     optional: "freiwillig",
     publicColumns: (columns) =>
       `Nach dem Annehmen sind diese Spalten nicht privat und nie mehr löschbar: ${columns}.`,
@@ -132,13 +132,12 @@ const texts: SharingTexts = {
     allRecords: "Ohne Bedingung werden alle Einträge veröffentlicht.",
     conditionsHint: "Ein Eintrag ist veröffentlicht, solange alle Bedingungen gelten.",
     columns: "Spalten",
-    columnsHint:
-      "Wählen Sie mindestens eine. Ein Verweis zeigt nur seinen Schlüssel, und die Spalten mit Pfeil gehören zu dem Eintrag, den er nennt. Dateien, Listen, Personen und Formeln mit anderen Einträgen lassen sich nicht veröffentlichen.",
+    columnsHint: "Wählen Sie mindestens eine. Ein Verweis zeigt nur seinen Schlüssel.",
     privateColumn: (label) => `${label} (privat)`,
     changeColumns: "Spalten ändern",
     withdraw: "Zurückziehen",
     withdrawEffect:
-      "Danach kann kein Knoten diese Ansicht veröffentlichen. Intern bleibt sie nutzbar.",
+      "Die Ansicht lässt sich danach nicht mehr veröffentlichen. Intern bleibt sie nutzbar.",
     states: {
       on: "Eingeschaltet",
       off: "Ausgeschaltet",
@@ -147,8 +146,8 @@ const texts: SharingTexts = {
     },
     by: "Eingeschaltet von",
     whoSwitches:
-      "Einschalten kann die Leitung der Organisation dieses Knotens, oder ein Admin, wenn er keine hat.",
-    cannotShow: "Dieser Knoten kann die Ansicht nicht veröffentlichen.",
+      "Einschalten kann die Leitung der Organisation dieses Servers, oder ein Admin, wenn er keine hat.",
+    cannotShow: "Dieser Server kann die Ansicht nicht veröffentlichen.",
     look: "Ansehen und einschalten",
     preview: "Was Außenstehende sehen",
     willSee: (count, written) =>

@@ -52,7 +52,7 @@ const texts: TransferTexts = {
     lost: "Das lässt sich nicht wiederherstellen:",
     isErased: (label) => `${label} wurde endgültig gelöscht.`,
     isUnreadable: (label) =>
-      `Sie können ${label} nicht lesen, oder die Knoten haben den Wert nicht mehr.`,
+      `Sie können ${label} nicht lesen, oder der Wert wird nicht mehr aufbewahrt.`,
     stays: (label) => `${label} behält den jetzigen Wert.`,
     isReset: (label, value) =>
       `${label} beginnt wie in einem neuen Eintrag.${value && ` Der Wert war „${value}“.`}`,
@@ -63,7 +63,7 @@ const texts: TransferTexts = {
     signOff: (meaning) => `Die Abzeichnung „${meaning}“ muss erneut gegeben werden.`,
     notAllowed: "Ihre Rollen erlauben es nicht, diesen Eintrag wiederherzustellen.",
     exists: "Diesen Eintrag gibt es wieder.",
-    notFound: "Dieser Knoten hat diese Version nicht. Versuchen Sie einen anderen Knoten.",
+    notFound: "Dieser Server hat diese Version nicht.",
     wereErased: "Private Werte sind nicht mehr aufbewahrt.",
 
     deletedRecords: "Gelöschte Einträge",
@@ -82,7 +82,7 @@ const texts: TransferTexts = {
     saving: (done, all) => `${done} von ${all} Einträgen gespeichert`,
     waits: "Das Speichern wartet und geht von selbst weiter.",
     noProgress: "Das Speichern hat zehn Minuten gewartet. Die Seite Netzwerk nennt den Grund.",
-    lost: "Das Netzwerk hat nicht alle Zeilen bestätigt.",
+    lost: "Nicht alle Zeilen wurden bestätigt.",
     unconfirmed: "Er wurde gesendet und wird vielleicht noch gespeichert. Sehen Sie zuerst nach.",
     leaveRunning: "Noch sind nicht alle Einträge gespeichert. Trotzdem verlassen?",
     stopAdvice: "Lassen Sie diesen Tab offen. „Abbrechen“ hält an, und das Erledigte bleibt.",

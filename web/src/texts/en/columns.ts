@@ -160,6 +160,9 @@ const texts = {
       "collection.check_removed": "$1 loses the check “$2”.",
       "derived.new": "$1 is calculated as $2. Sign-offs and statements cover only its inputs.",
       "derived.removed": "$1 is removed. No stored value changes.",
+      "form.new":
+        "The form $1 is new: anybody, without signing in, can send $2 for $3. It must first be " +
+        "switched on, and each entry is accepted or rejected.",
       "formula.new": "$1 is calculated as $2.",
       "formula.changed": "$1 is calculated as $2 instead of $3.",
       "formula.outdated": "The records of $1 are then recalculated.",
@@ -170,6 +173,9 @@ const texts = {
       "member.unique": "$1 must differ in each record.",
       "member.not_unique": "$1 can be the same in several records.",
       "rights.condition": "This is for records with $1.",
+      "view.published":
+        "The view $1 can be published: anybody, without signing in, can then read $2 in $3. " +
+        "It must first be switched on.",
       "program.changed": "The action $1 gets a new program.",
     },
   },

@@ -8,7 +8,7 @@ const texts = {
     signed: "signed by the node",
     hint: "The node of the organisation signs for this person.",
     account: "service account",
-    accountHint: "A program uses this account with an API key, and the node signs for it.",
+    accountHint: "A program uses this account with an API key, and the server signs for it.",
     withOwnKey: (callers: string) => `${callers}, with an own key`,
     needsOwnKey:
       "This needs a key of your own, but the node signs for you. Take your wallet " +
@@ -141,7 +141,7 @@ const texts = {
     whatStays: "What stays, and why",
     publicValues: "The ID and other values that are not private",
     publicValuesStay:
-      "The ledger keeps them permanently. Without the private values, only somebody with " +
+      "They stay permanently. Without the private values, only somebody with " +
       "another list can tell what they stood for.",
     authors: "Who changed what, and when",
     authorsStay: "This names only the staff.",
@@ -177,7 +177,7 @@ const texts = {
       "Linked records and certificates keep their values. To erase those too, tick the rows " +
       "in the table, and choose Erase with all linked records under More actions.",
     eraseEffect: (day: string) =>
-      `All servers remove the private values on ${day}. Until then the ` +
+      `The private values are removed on ${day}. Until then the ` +
       `history and earlier days show them, so you can enter them again after a mistake.`,
     untick: "Untick what you must keep",
     onlyEarlier: (label: string) =>

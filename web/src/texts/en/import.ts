@@ -9,7 +9,7 @@ const texts = {
   import: {
     steps: ["File", "Columns", "Check", "Save"],
     signIn: "Sign in to import a table",
-    noFunctions: "This network has no functions yet",
+    noFunctions: "There are no tables yet",
     notAllowed: "You may not use this.",
     needsRole: (roles: string, admins: string) =>
       `It needs one of these roles: ${roles}. An admin can give you one: ${admins}.`,
@@ -31,7 +31,7 @@ const texts = {
     sentToNode:
       "The server reads the whole file, also the columns that you leave out, and keeps nothing.",
     unreadable: (_code: string, message: string) => message,
-    refusedSize: "The node, or a proxy before it, refuses a file of this size. Split it.",
+    refusedSize: "The server, or a proxy before it, refuses a file of this size. Split it.",
     sheet: "Sheet",
     headerRow: "Header row",
     picture: {

@@ -8,7 +8,7 @@ const texts = {
     title: "Service accounts need one step of preparation.",
     about: (name: string): string =>
       `It enters “${name}” as the organisation to which they belong, with you as its manager. ` +
-      "You, your colleagues and this node keep all roles.",
+      "You, your colleagues and this server keep all roles.",
     permanent:
       "You cannot undo this. Afterwards, other admins can neither revoke your wallet nor " +
       "replace its key.",
@@ -38,7 +38,9 @@ const texts = {
       "If it is new, ask to join. If it has worked before, talk to your manager or an admin.",
     hasAsked: "If you have made a wallet already, sign in with it instead.",
     anAdmin: "an admin",
-    askForLink: "Ask an admin for the link with which you replace your key.",
+    askForLink:
+      "Ask an admin for the link with which you replace your key. If a manager has let you in, " +
+      "ask that manager for a new wallet instead.",
     noNews: "This page cannot tell whether a request was declined. If it takes long, ask.",
     forgotten: "The application has locked your wallet. To see whether you were let in, sign in.",
     wrongClock: "This computer’s clock differs from that of the node. Set it right.",

@@ -61,8 +61,8 @@ const texts = {
     rejectEntries: "A retirement does not erase the answers of an entry. To erase them, reject it:",
     whatGoes: "What is erased",
     valuesGo: (day: string): string =>
-      `All private values, files and reasons are erased, also those of deleted records, earlier versions and removed columns. All offices remove them from their computers on ${day}.`,
-    whatStays: "What stays in the ledger permanently",
+      `All private values, files and reasons are erased, also those of deleted records, earlier versions and removed columns. They are removed on ${day}.`,
+    whatStays: "What stays permanently",
     publicStay: (table: string, columns: string): string =>
       `What is not private in ${table}: ${columns}`,
     othersStay: [

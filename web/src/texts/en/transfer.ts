@@ -50,8 +50,7 @@ const texts = {
     nothing: "There is nothing to restore.",
     lost: "This cannot be restored:",
     isErased: (label: string): string => `${label} was erased.`,
-    isUnreadable: (label: string): string =>
-      `You cannot read ${label}, or the nodes no longer keep it.`,
+    isUnreadable: (label: string): string => `You cannot read ${label}, or it is no longer kept.`,
     stays: (label: string): string => `${label} keeps its present value.`,
     isReset: (label: string, value: string): string =>
       `${label} begins as in a new record.${value && ` It was “${value}”.`}`,
@@ -62,7 +61,7 @@ const texts = {
     signOff: (meaning: string): string => `The sign-off “${meaning}” must be given again.`,
     notAllowed: "Your roles do not allow you to restore this record.",
     exists: "This record exists again.",
-    notFound: "This node does not have that revision. Try another node.",
+    notFound: "This server does not have that revision.",
     wereErased: "It keeps no private ones.",
 
     deletedRecords: "Deleted records",
@@ -79,7 +78,7 @@ const texts = {
     saving: (done: string, all: string): string => `${done} of ${all} records saved`,
     waits: "Saving waits, and will continue by itself.",
     noProgress: "Saving has been waiting for ten minutes. The Network page says why.",
-    lost: "The network has not confirmed all rows.",
+    lost: "Not all rows were confirmed.",
     unconfirmed: "It was sent, and may still be saved. Look at it before you try again.",
     leaveRunning: "Not all records are saved yet. Leave anyway?",
     stopAdvice: "Keep this tab open. “Cancel” stops, and what is done stays.",
