@@ -97,7 +97,11 @@ function ViewFacts({
   if (declared) rows.push([words.records, describeRule(collection, declared) || words.all]);
   rows.push([
     words.columns,
-    formatList(columns.map((path) => findPathEnd(collection, path).label)),
+    formatList(
+      columns
+        .map((path) => findPathEnd(collection, path))
+        .map(({label, isPrivate}) => (isPrivate ? words.privateColumn(label) : label)),
+    ),
   ]);
   if (state === "on" && by) rows.push([words.by, nameMember(by)]);
   return <Facts rows={rows} />;

@@ -11,7 +11,8 @@ import {client} from "../../state/session";
 import {language, t} from "../../texts";
 import {formatNumber} from "../../texts/format";
 import {Button, Note} from "../../ui/basics";
-import {Pager, Table, type TableColumn} from "../../ui/table";
+import {FittedTable} from "../../ui/fitted_table";
+import {Pager, type TableColumn} from "../../ui/table";
 import {Loaded} from "../../widgets/loaded";
 import {isPictureColumn} from "./pictures";
 import {type PublishedView, switchView} from "./published";
@@ -28,8 +29,7 @@ const Cells = ({
   table: string;
   page: PreviewPage;
 }): JSX.Element => (
-  <Table
-    scrolls
+  <FittedTable
     rows={cells.map((value, at) => ({key: String(at), value, height: 0}))}
     columns={columns.map(({name, label}, at): TableColumn<string[]> => ({
       title: label,
