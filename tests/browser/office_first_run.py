@@ -132,6 +132,10 @@ page.click("Let in")
 guest.see("Ivo Petrov", ".me")
 assert read_roles()["Ivo Petrov"] == ["admin"]
 assert list_key_sizes(node) == {"Anna Lindqvist": 3072, "Ivo Petrov": 3072, "Node 1": 3072}
+for address, rows in ("#home", ".feed"), ("#members", "tbody"), ("#rights", "tbody"), ("#change-log", "tbody"):
+    page.go(address)
+    page.see("Server", rows)
+    assert "Node 1" not in page.text(), page.text()
 page.go("#records/students")
 page.click("Add student")
 page.fill("ID", "S1")

@@ -199,9 +199,29 @@ test("what cannot work says so at once, in her words", async ({office, usualRegi
     await goTo(office, "home");
     await expect(main.locator(".feed .details").first()).toHaveText("H600");
   });
+
+  await test.step("a revocation has its own words, and names no block", async () => {
+    await node.cli("revoke", "Ines Duarte");
+    await expect(main.locator(".feed li").first()).toContainText("revoked a person");
+    await goTo(office, "change-log");
+    const row = main.locator("tbody tr", {hasText: "Revoked a person"});
+    await expect(row).toContainText(/Ines Duarte.*set revoked to Yes/i);
+  });
+
+  await test.step("the last witness is not offered for revoking either", async () => {
+    await goTo(office, "members");
+    await node.cli("roles", "Ivo Petrov", "--give", "admin");
+    await expect(main.locator("tr", {hasText: "Ivo Petrov"})).toContainText("Admin");
+    await click(office, "Change: Anna Lindqvist");
+    await expect(dialog.getByRole("button", {name: /…$/})).toHaveText(["Replace a lost key…"]);
+    await click(dialog, "Cancel");
+  });
 });
 
-test("a linked table hides nothing", async ({office, usualRegister: node}) => {
+test("neither a linked table nor a preview hides a value", async ({
+  office,
+  usualRegister: node,
+}) => {
   const columns = Array.from({length: 12}, (_, index) => `reading_${index + 1}`);
   const declare = (name, rest) => `collection ${name} {
     key id: string(1..9); holder: ref holders; ${rest} create by clerk;
@@ -210,7 +230,8 @@ test("a linked table hides nothing", async ({office, usualRegister: node}) => {
     declare("calls", "note: text(1..5000);"),
     declare("visits", `note: text(1..5000); ${columns.map((name) => `${name}: int;`).join(" ")}`),
   ];
-  await changeSource(node, /$/, tables.join("\n"));
+  const view = `view "Visits" = visits publish id, note, ${columns.join(", ")};`;
+  await changeSource(node, /$/, [...tables, view].join("\n"));
   const note = "She will bring the missing papers on Monday.\nShe asks for a letter to her bank.";
   const add = (action, ...values) => node.cli("submit", action, "id=A1", "holder=H001", ...values);
   const numbers = columns.map((name) => `${name}=1234567`);
@@ -228,4 +249,9 @@ test("a linked table hides nothing", async ({office, usualRegister: node}) => {
   await office.emulateMedia({media: "print"});
   await office.setViewportSize({width: 680, height: 1400}); // A4 without its margins
   await expectToFit(office, "linked_printed");
+
+  await office.emulateMedia({media: "screen"});
+  await goTo(office, "published/visits/Visits");
+  await expect(office.getByRole("region", {name: "What strangers see"})).toContainText("Monday");
+  await expectToFit(office, "published_preview");
 });

@@ -12,7 +12,7 @@ import {type ExportFormat, downloadExport} from "../records/export";
 import {PRINTED_ROWS_MAX, Printout} from "../records/printout";
 import {ExportButtons, PrintButton} from "../records/record_table";
 import {type Titles, showKeyBeside} from "../registers/titles";
-import {collections} from "../state/network";
+import {collections, showWalletName} from "../state/network";
 import {useQuery} from "../state/query";
 import {type PageProps, linkTo, linkToRecord} from "../state/router";
 import {t} from "../texts";
@@ -109,7 +109,7 @@ const makeColumns = (log: Shown): TableColumn<LoggedChange>[] => [
     cell: ({value}) => (
       <>
         <bdi title={value.wallet}>
-          <AuthorName name={showDirections(value.name)} wallet={value.wallet} />
+          <AuthorName name={showDirections(showWalletName(value.name))} wallet={value.wallet} />
         </bdi>
         <Affiliation id={value.organisation} />
         <SignedByNode held={value.held} name={value.name} />

@@ -3,6 +3,7 @@
 import type {ChangeLogOptions} from "jotchain/types";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
+import {nameMember} from "../members/common";
 import {DayField, ZoneField, findOffset, readDay} from "../records/days";
 import {formatDate} from "../registers/types/date";
 import {isHiddenCollection, listDescriptions} from "../state/descriptions";
@@ -26,8 +27,6 @@ const sortChoices = (choices: Choice[]): Choice[] =>
 
 /** `what` has the names of collections, with spaces between them. */
 function listChoices({what}: Texts, hasProtocol: boolean): Record<Select, Choice[]> {
-  const wallets = [...members.value.values()];
-  const isTwice = (name: string): boolean => wallets.filter((one) => one.name === name).length > 1;
   const lists = new Set([...collections.value, ...listDescriptions().map(({name}) => name)]);
   const protocol: Choice[] = [
     [RIGHTS.join(" "), t.audit.rights],
@@ -40,9 +39,7 @@ function listChoices({what}: Texts, hasProtocol: boolean): Record<Select, Choice
       ),
       ...(hasProtocol ? protocol : []),
     ],
-    person: sortChoices(
-      wallets.map(({id, name}) => [id, isTwice(name) ? `${name} (${id.slice(0, 8)})` : name]),
-    ),
+    person: sortChoices([...members.value.keys()].map((id) => [id, nameMember(id)])),
     organisation: sortChoices([...organisations.value.values()].map(({id, name}) => [id, name])),
     action: sortChoices(
       functions.value

@@ -10,7 +10,7 @@ import {listColumns, toCurrentForm} from "../registers/columns";
 import {joinColumns} from "../registers/served_columns";
 import {type Titles, makeTitle, readTitles} from "../registers/titles";
 import {entriesOf, memberOf, textOf} from "../state/descriptions";
-import {isLoneOffice, nameOrganisation} from "../state/network";
+import {isLoneOffice, nameOrganisation, showWalletName} from "../state/network";
 import {listChangeLog} from "../state/records";
 import {t} from "../texts";
 import "../texts/en/audit";
@@ -90,7 +90,8 @@ export function nameSubject(change: LoggedChange, titles: Titles): [string, stri
       labelOf(collection),
       makeTitle(collection, key, toCurrentForm(collection, joinColumns(collection, value)), titles),
     ];
-  if (collection === "wallets") return [subjects.wallet, textOf(memberOf(value, "name"))];
+  if (collection === "wallets")
+    return [subjects.wallet, showWalletName(textOf(memberOf(value, "name")))];
   if (collection === "epochs") return [subjects.contract, labelOf(name)];
   if (collection === "functions") return [subjects.function, name];
   if (key.startsWith("organisation.")) return [subjects.organisation, nameOrganisation(name)];
@@ -104,11 +105,17 @@ export function nameLoggedActions(change: LoggedChange): string {
   return done ? capitalise(done) : nameActions(change);
 }
 
+function shortenPart(name: string, value: unknown): unknown {
+  if (HASHED.has(name)) return `${textOf(value).slice(0, 8)}…`;
+  if (name === "name") return showWalletName(textOf(value));
+  return Object.hasOwn(t.audit.states, name) || value;
+}
+
 const shorten = (collection: string, record: unknown): unknown =>
   Object.fromEntries(
     entriesOf(record)
       .filter(([name]) => !UNLISTED.has(name) && !(collection === "epochs" && name === "name"))
-      .map(([name, value]) => [name, HASHED.has(name) ? `${textOf(value).slice(0, 8)}…` : value]),
+      .map(([name, value]) => [name, shortenPart(name, value)]),
   );
 
 const toRoles = (value: unknown): string[] => (Array.isArray(value) ? value.map(textOf) : []);
@@ -126,7 +133,10 @@ export function listDifferences(change: LoggedChange): Difference[] {
   if (isOfProtocol(change))
     return findDifferences(shorten(collection, before), shorten(collection, after)).map((one) =>
       Object.assign(one, one.name === "roles" && describeRoleChange(one), {
-        column: {...one.column, label: t.audit.parts[one.name] ?? one.column.label},
+        column: {
+          ...one.column,
+          label: t.audit.states[one.name] ?? t.audit.parts[one.name] ?? one.column.label,
+        },
       }),
     );
   if (kindOf(change) === "changed") return compareVersions(collection, before, after);

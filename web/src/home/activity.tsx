@@ -2,7 +2,7 @@
 import type {TransactionSummary} from "jotchain/types";
 import {describeAction, describeCollection, isDeclared, isUpload} from "../state/descriptions";
 import {isOfEditor} from "../state/editors";
-import {collections, isLoneOffice} from "../state/network";
+import {collections, isLoneOffice, showWalletName} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkTo, linkToRecord} from "../state/router";
 import {client} from "../state/session";
@@ -81,9 +81,10 @@ export function Activity() {
   return <section>
     <h2>{t.home.activity}</h2>
     <Loaded query={runs}>{(rows) => <ol class="feed">{rows.map((row) => <li key={row.id}>
-      <Avatar name={row.name}/>
+      <Avatar name={showWalletName(row.name)}/>
       <a href={linkToSubject(row)}>
-        <b><bdi>{row.name}</bdi></b><Affiliation id={row.organisation}/> {describe(row)}
+        <b><bdi>{showWalletName(row.name)}</bdi></b><Affiliation id={row.organisation}/>
+        {" "}{describe(row)}
         {isAboutOneRecord(row) && <Details transaction={row}/>}
       </a>
       <span class="under">

@@ -62,7 +62,7 @@ export function NameWarning({name, wallet}: {name: string; wallet: string}) {
 /** Adds the beginning of the id if several members have a similar name. */
 export function nameMember(id: string) {
   const name = members.value.get(id)?.name ?? id;
-  return showInvisible(name) + (countNamed(name) > 1 ? ` (${id.slice(0, 10)})` : "");
+  return showInvisible(nameOf(id)) + (countNamed(name) > 1 ? ` (${id.slice(0, 10)})` : "");
 }
 
 export const nameWithOrganisation = (id: string, own = members.value.get(id)?.organisation) =>

@@ -60,7 +60,7 @@ export const describeDuties = (roles: string[]) =>
   roles
     .filter((role) => !isReading(role) && !(isLoneOffice.value && isServerRole(role)))
     .map(labelRole)
-    .join(", ") || (roles.some(isServerRole) ? t.members.server : t.members.member);
+    .join(", ") || (roles.some(isServerRole) ? t.common.server : t.members.member);
 export function describeReading(roles: string[]): string {
   const parts = listDeclaredTables()
     .filter((table) => !roles.includes(READS + table))

@@ -4,7 +4,7 @@ import {registerWallet, restoreWallet, revokeWallet, setKey, setRoles} from "jot
 import type {Action, JoinRequest} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {save} from "../state/changes";
-import {type Participant, admins, organisations, status, welcome} from "../state/network";
+import {type Participant, members, organisations, status, welcome} from "../state/network";
 import {linkTo, navigate, route} from "../state/router";
 import {t} from "../texts";
 import {showInvisible} from "../texts/names";
@@ -108,6 +108,12 @@ export async function saveRoles({id, roles}: Participant, wanted: string[]) {
   }
 }
 
+/** The last admin, miner or witness cannot be revoked. */
+function isIndispensable({id, roles}: Participant): boolean {
+  const others = [...members.value.values()].filter((one) => one.id !== id && !one.revoked);
+  return roles.filter(isImportant).some((role) => !others.some((one) => one.roles.includes(role)));
+}
+
 export const MemberSheet = ({member}: MemberProps) =>
   <Sheet title={nameMember(member.id)} action={t.common.save}
     onSubmit={(form) => saveRoles(member, readChosenRoles(form))}>
@@ -117,7 +123,7 @@ export const MemberSheet = ({member}: MemberProps) =>
       <Button onClick={() => showDialog(<LostKeySheet member={member}/>)}>
         {t.members.lostKey}…
       </Button>
-      {admins.value.some(({id}) => id !== member.id) &&
+      {!isIndispensable(member) &&
         <Button class="danger" onClick={() => showDialog(<RevokeSheet member={member}/>)}>
           {t.members.revoke}…
         </Button>}

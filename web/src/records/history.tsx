@@ -14,7 +14,7 @@ import {type Titles, readTitles} from "../registers/titles";
 import {
   describeAction, describeCollection, hasHistory, hasPrivate, memberOf,
 } from "../state/descriptions";
-import {network} from "../state/network";
+import {network, showWalletName} from "../state/network";
 import {useQuery} from "../state/query";
 import {listVersions} from "../state/records";
 import {linkTo} from "../state/router";
@@ -93,7 +93,7 @@ type EntryProps = {
 
 function Entry({collection, version, older, privateNames, titles, hasDetails, children}: EntryProps) {
   const {name, value, iat, height, actions = []} = version;
-  const author = name ?? t.records.theNetwork;
+  const author = showWalletName(name ?? t.records.theNetwork);
   const differences = compareVersions(collection, older, value);
   const isErasure = actions.some((action) => describeAction(action.name)?.verb === "erase");
   const isKept = hasHistory(collection) && !isErasure;

@@ -5,7 +5,7 @@ import {verify} from "jotchain/errors";
 import type {RecordName, Row} from "jotchain/types";
 import type {VNode} from "preact";
 import {formatDate} from "../registers/types/date";
-import {maySeeReads} from "../state/network";
+import {maySeeReads, showWalletName} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkToRecord} from "../state/router";
 import {client} from "../state/session";
@@ -141,7 +141,9 @@ export const makeReadColumns = ({offset}: ReadLog, isPlain = false): TableColumn
     title: t.audit.person,
     cell: ({value: {wallet, name, organisation}}) => (
       <>
-        <bdi title={wallet}>{showDirections(name ?? t.reads.callers[wallet] ?? wallet)}</bdi>
+        <bdi title={wallet}>
+          {showDirections(showWalletName(name ?? t.reads.callers[wallet] ?? wallet))}
+        </bdi>
         <Affiliation id={organisation} />
       </>
     ),

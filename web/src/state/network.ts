@@ -6,7 +6,7 @@ import {NetworkError} from "jotchain/errors";
 import type {
   Attention, JoinRequest, LedgerFunction, Organisation, Welcome, With,
 } from "jotchain/types";
-import {findLanguage} from "../texts";
+import {findLanguage, t} from "../texts";
 import {isOfCertificate} from "./certificates";
 import {
   contracts, describeAction, hasDividedUpdate, isHiddenCollection,
@@ -73,7 +73,10 @@ export const admins = computed(() => [...members.value.values()]
 export const collections = computed(() =>
   sortTables([...new Set(functions.value.flatMap((one) => one.collections))]));
 
-export const nameOf = (wallet: string) => members.value.get(wallet)?.name ?? wallet;
+/** `jotchain setup` gives the wallet of its server a name that a lone office would not understand. */
+export const showWalletName = (name: string): string =>
+  name === "Node 1" && isLoneOffice.value ? t.common.server : name;
+export const nameOf = (wallet: string) => showWalletName(members.value.get(wallet)?.name ?? wallet);
 export const hasRole = (role: string) => me.value?.roles.includes(role) ?? false;
 export const findOrganisation = (id?: string) => organisations.value.get(id ?? "");
 export const nameOrganisation = (id: string) => findOrganisation(id)?.name ?? id;

@@ -2,7 +2,7 @@
 import {isSealed} from "jotchain/disclosures";
 import type {VNode} from "preact";
 import {ERASED} from "../state/cells";
-import {me, members, nameOrganisation} from "../state/network";
+import {me, members, nameOf, nameOrganisation} from "../state/network";
 import {missingValues} from "../state/records";
 import {t} from "../texts";
 import {formatList, labelOf, showDirections} from "../texts/format";
@@ -24,7 +24,7 @@ export function Value({value, isPrivate}: {value: unknown; isPrivate?: boolean})
   if (typeof value === "boolean") return <>{value ? t.common.yes : t.common.no}</>;
   if (typeof value !== "object") {
     const member = members.value.get(String(value));
-    return <bdi title={member?.id}>{showDirections(member?.name ?? String(value))}</bdi>;
+    return <bdi title={member?.id}>{showDirections(nameOf(String(value)))}</bdi>;
   }
   const isList = Array.isArray(value);
   if (value === ERASED || (isList && isPrivate && !value.length))

@@ -3,7 +3,7 @@
 import {type ReadonlySignal, computed} from "@preact/signals";
 import type {VNode} from "preact";
 import {listDescriptions} from "../../state/descriptions";
-import {findFunction, members, organisations, status} from "../../state/network";
+import {findFunction, members, organisations, showWalletName, status} from "../../state/network";
 import {t} from "../../texts";
 import "../../texts/en/register";
 import {cleanText, compareTexts} from "../../texts/unicode";
@@ -96,7 +96,7 @@ const wallets = computed(() =>
   indexParties(
     [...members.value.values()].map(({id, name, revoked, organisation}) => ({
       id,
-      name,
+      name: showWalletName(name),
       isActive: !revoked,
       detail: [organisation ?? [], id.slice(0, 8)].flat().join(", "),
     })),

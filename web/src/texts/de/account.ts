@@ -82,7 +82,7 @@ const texts: AccountTexts = {
 
     welcome: "Willkommen",
     about: "Mehrere Büros führen dieses Register gemeinsam. Keines kann es allein ändern.",
-    join: "Diesem Netzwerk beitreten",
+    join: "Beitreten",
     joinHint: "Jemand hat Sie eingeladen.",
     create: "Ein Netzwerk anlegen",
     usedLink: "Dieser Link wurde benutzt, und das Netzwerk besteht",

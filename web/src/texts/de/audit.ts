@@ -121,6 +121,7 @@ const texts: AuditTexts = {
       contract: "Register",
       function: "Funktion",
     },
+    states: {revoked: "Gesperrt", suspended: "Gesperrt", retired: "Stillgelegt"},
     parts: {
       name: "Name",
       roles: "Rollen",

@@ -90,7 +90,6 @@ const texts: MemberTexts = {
     cannotRead: "Die Person könnte private Werte eintragen, aber weder sehen noch suchen.",
     tickReading: (names) => `Um das zu erlauben, wählen Sie unter „Darf lesen“: ${names}.`,
     important: "Wichtige Rollen",
-    server: "Server",
     readsPrivate: "Die privaten Spalten dieser Tabellen.",
     serverStopsReading: "Niemand sähe dann auf diesem Server die privaten Werte dieser Tabellen:",
     serverRoles: "Rollen für Server",

@@ -60,9 +60,8 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
       "Nur Teilnehmer können dieses Netzwerk lesen. Melden Sie sich an, oder treten Sie bei.",
     askToJoin: "Um Aufnahme bitten",
     notAdmitted:
-      "Dieses Wallet ist nicht aufgenommen, oder es oder seine Organisation ist " +
-      "gesperrt. Wenn es neu ist, bitten Sie um Aufnahme. Sonst fragen Sie Ihre Leitung oder " +
-      "einen Admin.",
+      "Dieses Wallet ist nicht aufgenommen oder gesperrt. Wenn es neu ist, bitten Sie um " +
+      "Aufnahme. Sonst fragen Sie die Person, die Sie aufgenommen hat.",
     hasAsked: "Wenn Sie schon ein Wallet erstellt haben, melden Sie sich damit an.",
     anAdmin: "einem Admin",
     askForLink:

@@ -72,7 +72,7 @@ const texts = {
 
     welcome: "Welcome",
     about: "Several offices keep this register together, and none can change it alone.",
-    join: "Join this network",
+    join: "Join",
     joinHint: "A colleague has invited you.",
     create: "Create a network",
     usedLink: "This link was used, and the network exists",

@@ -123,6 +123,11 @@ const texts = {
       contract: "Register",
       function: "Function",
     },
+    /** These parts have the height of the change that sets them, which only an export shows. */
+    states: {revoked: "Revoked", suspended: "Suspended", retired: "Retired"} as Record<
+      string,
+      string
+    >,
     parts: {
       name: "Name",
       roles: "Roles",

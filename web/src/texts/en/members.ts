@@ -83,7 +83,6 @@ const texts = {
     cannotRead: "This person could enter private values, but not see or search them.",
     tickReading: (names: string) => `To allow that, tick under “May read”: ${names}.`,
     important: "Important roles",
-    server: "Server",
     readsPrivate: "The private columns of these tables.",
     serverStopsReading: "Nobody could then see the private values of these tables on this server:",
     serverRoles: "Roles for servers",

@@ -34,8 +34,8 @@ const texts = {
     onlyMembers: "Only participants can read this network. Sign in, or ask to join.",
     askToJoin: "Ask to join",
     notAdmitted:
-      "This wallet is not admitted, or was revoked, or its organisation is suspended. " +
-      "If it is new, ask to join. If it has worked before, talk to your manager or an admin.",
+      "This wallet is not admitted, or was locked out. If it is new, ask to join. " +
+      "If it has worked before, talk to the person who let you in.",
     hasAsked: "If you have made a wallet already, sign in with it instead.",
     anAdmin: "an admin",
     askForLink:
