@@ -95,6 +95,6 @@ test.describe("a server that was off for a year", () => {
     await expect.poll(() => page.evaluate(() => window.whileKept)).toContain("Nothing can be");
     expect(await page.evaluate(() => window.whileKept)).not.toContain("No answer from the server");
     await node.cli("resume");
-    await expect(page.locator(".toast")).toContainText("Saved");
+    await expect(main.locator(".tables")).toContainText("Licences 1");
   });
 });
