@@ -117,7 +117,7 @@ test.describe("an office from setup", () => {
     const main = office.locator("main");
     const keyRows = office.getByRole("region", {name: SHOP}).locator("tbody tr");
     const preview = office.getByRole("region", {name: "What strangers see"});
-    const link = `${node.url}/published/licences/Public%20list%20of%20Licences`;
+    const link = `${node.url}/published/licences/List%20of%20Licences`;
     const readStatus = async () => (await fetch(link)).status;
     const addresses = [];
     office.on("request", (request) => addresses.push(request.url()));
