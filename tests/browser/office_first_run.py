@@ -161,6 +161,12 @@ page.see("jotchain site certificates")
 node.cli("site", FOLDER / "certificates")
 page.see("Last update of the website")
 
+# Nobody can pass for the server.
+make_wallet(Page(browser, node, "#welcome/join"), "Server")
+page.go("#home")
+page.click("Answer")
+page.see("Somebody else already has this name")
+
 # With --detach, the page gets the link too, and the node keeps no port of the page.
 node = Setup("detached", "--no-open", "--detach")
 host, port = node.api.removeprefix("http://").split(":")

@@ -108,7 +108,7 @@ export function nameLoggedActions(change: LoggedChange): string {
 function shortenPart(name: string, value: unknown): unknown {
   if (HASHED.has(name)) return `${textOf(value).slice(0, 8)}…`;
   if (name === "name") return showWalletName(textOf(value));
-  return Object.hasOwn(t.audit.states, name) || value;
+  return typeof value === "number" && Object.hasOwn(t.audit.states, name) ? true : value;
 }
 
 const shorten = (collection: string, record: unknown): unknown =>

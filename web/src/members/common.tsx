@@ -2,7 +2,8 @@
 import {computed} from "@preact/signals";
 import {ApiError} from "jotchain/errors";
 import {
-  admins, hasRole, isManager, me, members, nameOf, nameOrganisation, organisations, status,
+  admins, hasRole, isManager, me, members, nameOf, nameOrganisation, organisations,
+  showWalletName, status,
 } from "../state/network";
 import {linkToInvitation} from "../state/router";
 import {client, nodeAddress} from "../state/session";
@@ -38,13 +39,14 @@ export function TerminalNote() {
 export const isOrganisationId = (text: string) => /^[a-z][a-z0-9_]{0,63}$/.test(text);
 export const showOrganisation = (id: string) => showInvisible(nameOrganisation(id));
 
+const simplifyShown = (name: string): string => simplifyName(showWalletName(name));
 const walletsByName = computed(() => {
   const wallets = new Map<string, string[]>();
   for (const {id, name} of sortedMembers.value)
-    wallets.set(simplifyName(name), [...wallets.get(simplifyName(name)) ?? [], id]);
+    wallets.set(simplifyShown(name), [...wallets.get(simplifyShown(name)) ?? [], id]);
   return wallets;
 });
-const listNamed = (name: string): string[] => walletsByName.value.get(simplifyName(name)) ?? [];
+const listNamed = (name: string): string[] => walletsByName.value.get(simplifyShown(name)) ?? [];
 const countNamed = (name: string): number => listNamed(name).length;
 /** Returns the wallets whose names look like that of this one, and also this one. */
 export const listNamesakes = (id: string): string[] => listNamed(nameOf(id));
@@ -61,8 +63,8 @@ export function NameWarning({name, wallet}: {name: string; wallet: string}) {
 
 /** Adds the beginning of the id if several members have a similar name. */
 export function nameMember(id: string) {
-  const name = members.value.get(id)?.name ?? id;
-  return showInvisible(nameOf(id)) + (countNamed(name) > 1 ? ` (${id.slice(0, 10)})` : "");
+  const name = nameOf(id);
+  return showInvisible(name) + (countNamed(name) > 1 ? ` (${id.slice(0, 10)})` : "");
 }
 
 export const nameWithOrganisation = (id: string, own = members.value.get(id)?.organisation) =>
