@@ -165,7 +165,9 @@ page.see("Last update of the website")
 make_wallet(Page(browser, node, "#welcome/join"), "Server")
 page.go("#home")
 page.click("Answer")
-page.see("Somebody else already has this name")
+page.click("It is the same")
+page.see("Let in", "dialog")
+assert "Somebody else already has this name" in page.text("dialog")
 
 # With --detach, the page gets the link too, and the node keeps no port of the page.
 node = Setup("detached", "--no-open", "--detach")
