@@ -161,13 +161,14 @@ page.see("jotchain site certificates")
 node.cli("site", FOLDER / "certificates")
 page.see("Last update of the website")
 
-# Nobody can pass for the server.
-make_wallet(Page(browser, node, "#welcome/join"), "Server")
-page.go("#home")
-page.click("Answer")
-page.click("It is the same")
-page.see("Let in", "dialog")
-assert "Somebody else already has this name" in page.text("dialog")
+# A newcomer who could pass for the server causes a warning.  The page and the commands have different names for it.
+for name in "Server", "NODE 1":
+    make_wallet(Page(browser, node, "#welcome/join"), name)
+    page.go("#members")
+    page.click("It is the same", f"“{name}” asks to join")
+    page.see("Let in", "dialog")
+    assert "Somebody else already has this name" in page.text("dialog"), name
+    page.click("Cancel")
 
 # With --detach, the page gets the link too, and the node keeps no port of the page.
 node = Setup("detached", "--no-open", "--detach")

@@ -39,14 +39,15 @@ export function TerminalNote() {
 export const isOrganisationId = (text: string) => /^[a-z][a-z0-9_]{0,63}$/.test(text);
 export const showOrganisation = (id: string) => showInvisible(nameOrganisation(id));
 
-const simplifyShown = (name: string): string => simplifyName(showWalletName(name));
+/** The wallet of a lone office's server is here under its stored name, and under the shown one. */
 const walletsByName = computed(() => {
   const wallets = new Map<string, string[]>();
   for (const {id, name} of sortedMembers.value)
-    wallets.set(simplifyShown(name), [...wallets.get(simplifyShown(name)) ?? [], id]);
+    for (const key of new Set([name, showWalletName(name)].map((one) => simplifyName(one))))
+      wallets.set(key, [...wallets.get(key) ?? [], id]);
   return wallets;
 });
-const listNamed = (name: string): string[] => walletsByName.value.get(simplifyShown(name)) ?? [];
+const listNamed = (name: string): string[] => walletsByName.value.get(simplifyName(name)) ?? [];
 const countNamed = (name: string): number => listNamed(name).length;
 /** Returns the wallets whose names look like that of this one, and also this one. */
 export const listNamesakes = (id: string): string[] => listNamed(nameOf(id));
