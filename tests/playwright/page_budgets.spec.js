@@ -29,7 +29,7 @@ const listOfficeScreens = (register, table, key) => [
 ];
 
 test.describe(() => {
-  test.use({nodeScript: "licence_register.py"});
+  test.use({nodeScript: "licence_register_in_slot.py"});
 
   test("the usual register, with a button and certificates", async ({
     office,

@@ -14,7 +14,7 @@ import os
 import pathlib
 
 from browser.office import ANNA, INES, IVO, create_office
-from harness import FOLDER, Node, cache_passphrase_keys
+from harness import ENV, FOLDER, Node, cache_passphrase_keys, clock_ahead
 from laboratories import sign_in
 from licensing_office import DISTRICTS, FIRST_NAMES, SURNAMES, TRADES, write_workbook
 from releases.register import wait_until_readable
@@ -87,8 +87,10 @@ def register_version(node: Node, source: str) -> None:
     node.cli("contract", "register", "licensing.jot")
 
 
-def start_licence_register() -> Node:
+def start_licence_register(seconds_ahead: int = 0) -> Node:
     cache_passphrase_keys()
+    if seconds_ahead:
+        ENV.update(clock_ahead(seconds_ahead))
     os.chdir(FOLDER)
     write_workbook(FOLDER / "Licensing.xlsx")
     for person in IVO, INES:
