@@ -1,5 +1,5 @@
-"""The office of licence_register.py, whose clock starts when a slot of the log of reads begins.  That log joins repeated
-reads only within a slot, so its number of rows would otherwise depend on the time of day."""
+"""The office of licence_register.py, whose clock starts when a slot of the log of reads begins.  That log joins
+repeated reads only within a slot, so its number of rows would otherwise depend on the time of day."""
 import time
 from unittest import mock
 
