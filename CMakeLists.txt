@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 4.4)
-project(jotchain VERSION 0.8.0 LANGUAGES CXX)  # scripts/version.py copies the number
+project(jotchain VERSION 0.9.0 LANGUAGES CXX)  # scripts/version.py copies the number
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)

@@ -60,6 +60,7 @@ TEST(ReleasedSources, generation_4_keeps_its_bytes) {
 
 TEST(ReleasedSources, generation_5_keeps_its_bytes) {
     expect_same_results("tests/released/80572ac/sources.jsonl", 5, 24);
+    expect_same_results("tests/released/347afac/sources.jsonl", 5, 25);
 }
 
 // Networks of protocol version 2 get this code, and `contract verify` must reproduce it.  The

@@ -6,12 +6,12 @@ import shutil
 from netns.nodes import PORT, HostedNode
 
 from certificates import connect
+from archives import LAST_RELEASE
 from harness import FOLDER, cache_passphrase_keys, wait_for
 from netns.caddy_hosts import AUTHORITY, INTERNET, start_behind_caddy
 from netns.namespaces import Host
 from office_proxy import start_proxy
 from releases.register import open_register, wait_until_readable
-from usual_register import RELEASE
 
 cache_passphrase_keys()
 filtered, applicant = HostedNode("filtered", Host(INTERNET)), HostedNode("applicant", Host(INTERNET))
@@ -25,7 +25,7 @@ assert not (applicant.home / "wallet.jwe").exists()
 filtered.kill()
 
 club, office, gateway = HostedNode("club", Host(INTERNET)), HostedNode("office", Host(INTERNET)), Host(INTERNET)
-shutil.move(open_register(RELEASE, "register", FOLDER / "register")[0].home, club.home)
+shutil.move(open_register(LAST_RELEASE, "register", FOLDER / "register")[0].home, club.home)
 wait_until_readable(start_behind_caddy(club, "--alone", mine=True))
 
 

@@ -59,7 +59,7 @@ def check_data_directories(files, facts):
     elif files.name == "62f6275":
         assert "calibration has known faults" in notices and "an earlier author can sign" in notices, notices
         assert "membership has known faults. The view" in notices and "notary" not in notices, notices
-    elif files.name == "80572ac":
+    elif files.name in ("80572ac", "347afac"):
         assert "has known faults" not in notices, notices
     else:
         assert notices.count("has known faults") == 1 and "membership has known faults. The view" in notices, notices

@@ -17,7 +17,7 @@ from signin import Wallet, request
 
 recorded = make_fixture("faculty")
 without_terms = make_fixture("faculty", "300bb13")
-in_second_term = make_fixture("faculty", "80572ac")
+in_second_term = make_fixture("faculty", "80572ac", "347afac")
 FIRST, SECOND, STUDENT = Wallet("alice"), Wallet("heidi"), Wallet("carol")
 OPEN_RESULT = '["C3","S1",1]'  # of the student, in a course of the second teacher
 

@@ -17,7 +17,7 @@ from releases.register import restore, restore_with_sheet, start_unchanged, wait
 from signin import call
 
 recorded = make_fixture("inbox")
-BACKUP_FORMATS = {"300bb13": 5, "80572ac": 6}
+BACKUP_FORMATS = {"300bb13": 5, "80572ac": 6, "347afac": 6}
 
 
 @pytest.fixture

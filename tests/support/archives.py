@@ -15,7 +15,9 @@ def find_releases(file):
     return releases
 
 
-RELEASES = find_releases("interface.txt")
+LAST_RELEASE = "347afac"
+FORMAT_0 = "48123db"  # its networks need a migration
+RELEASES = [release for release in find_releases("files.tar.xz") if release != FORMAT_0]
 CLOSED_RELEASES = find_releases("closed.tar.xz")
 REGISTER_RELEASES = find_releases("register.tar.xz")
 

@@ -7,6 +7,7 @@ import json
 import os
 import pathlib
 
+from archives import LAST_RELEASE
 from archives import unpack
 from browser.office import ANNA, INES, IVO
 from browser.terminal import Setup
@@ -14,13 +15,13 @@ from harness import FOLDER, cache_passphrase_keys
 from laboratories import sign_in
 from releases.register import CORRECTED, wait_until_readable
 from signin import Wallet
-from usual_register import RELEASE, serve_browser
+from usual_register import serve_browser
 
 if __name__ == "__main__":
     cache_passphrase_keys()
-    os.chdir(unpack(RELEASE, FOLDER / "released", "register"))
+    os.chdir(unpack(LAST_RELEASE, FOLDER / "released", "register"))
     node = Setup("office", "--no-open", "--alone", "--template", "club.jot", "--recovery-sheet", FOLDER / "sheet")
-    node.create(name="Harbour Club", closed=True, token=ANNA.registration_request(ANNA.name))
+    node.create(name="Harbour Club", token=ANNA.registration_request(ANNA.name))
     wait_until_readable(node.wait_until_ready())
     node.cli("wallet", "import", ANNA.file, "--wallet", "anna")
     sign_in(node, ANNA).submit_and_follow(*(

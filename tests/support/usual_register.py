@@ -17,13 +17,12 @@ import sys
 import tempfile
 import time
 
+from archives import LAST_RELEASE
 from harness import ENV, FOLDER, Node, cache_passphrase_keys, print_last_lines
 from releases.register import open_register, wait_until_readable
 
-RELEASE = "80572ac"
 
-
-def start_usual_register(release: str = RELEASE) -> Node:
+def start_usual_register(release: str = LAST_RELEASE) -> Node:
     """Starts a new copy.  The clock then shows 17 March 2025, and the working directory has the register's workbook,
     its source club_2.jot, and its exports.  The log of reads is empty, and no backup is confirmed."""
     cache_passphrase_keys()

@@ -3,9 +3,9 @@ share."""
 import json
 from typing import Any
 
+from archives import LAST_RELEASE
 from harness import FOLDER, Node, fetch
 from releases.register import CORRECTED, open_register
-from usual_register import RELEASE
 
 PUBLISHED = "/published/members/Public"
 SWITCH = {"collection": "members", "view": "Public", "version": 3, "on": True}
@@ -17,7 +17,7 @@ LATE_CITY, LATE_SCAN, ERASED_PHONE = "Tromsø", "%PDF-1.4\nA late application", 
 
 def open_outside(name: str) -> tuple[Node, dict[str, Any]]:
     """Returns the stopped node of the last release, and its facts.  Its former destination is the folder `place`."""
-    node, facts = open_register(RELEASE, "outside", FOLDER / name)
+    node, facts = open_register(LAST_RELEASE, "outside", FOLDER / name)
     node.cli("backups", "set", "--off")
     return node, facts
 

@@ -12,18 +12,15 @@ import time
 
 from archives import CERTIFICATE_SCRIPT, HERE, pack
 from harness import ENV, FOLDER, Node, course, jotchain, student, wait_until_idle
-from releases.interface import list_interface, write_interface
 
 sources, release = pathlib.Path(sys.argv[2]).resolve(), sys.argv[3]
 (HERE / release).mkdir(exist_ok=True)
-(HERE / release / "interface.txt").write_text(write_interface(list_interface(sources)))
 
 OUT = FOLDER / "out"
 OUT.mkdir()
 node = Node("out/home")
 node.cli("wallet", "new", "--name", "Ada", "--recovery-sheet", OUT / "recovery_sheet.txt")
-node.cli("network", "create", "--name", "released", "--single-admin", "--difficulty", 256, "--interval", 1,
-         "--segment-blocks", 8)
+node.create_network("released", "--interval", 1, "--segment-blocks", 8)
 node.start("--alone")
 contracts = [shutil.copy(path, OUT) for path in (HERE / "library.jot", *sources.glob("contracts/*.jot"))]
 node.cli("contract", "register", contracts[0])

@@ -8,11 +8,11 @@ import subprocess
 import urllib.parse
 from collections.abc import Iterable, Iterator
 
+from archives import LAST_RELEASE
 from harness import FOLDER, JOTCHAIN, Node, fetch
 from releases.register import open_register, wait_until_readable
 from signin import Wallet
 
-RELEASE = "80572ac"
 # Each has a table with private values.
 REGISTERS = {"register": "members", "faculty": "results", "full": "clients", "outside": "members"}
 LIVES_PER_PAIR_OF_WORLDS = 20
@@ -55,7 +55,7 @@ def list_commands(node: Node) -> Iterator[tuple[str, ...]]:
 
 
 def ask_register(name: str, table: str) -> Iterator[Answer]:
-    node, facts = open_register(RELEASE, name, FOLDER / name)
+    node, facts = open_register(LAST_RELEASE, name, FOLDER / name)
     wait_until_readable(node.start("--member", "--alone", mine=False), table)
     bearers = {"operator": node.api_key()} | {who: Wallet(who).log_in(node) for who in facts.get("partial", [])}
     for path in list_paths(node):

@@ -17,12 +17,11 @@ import time
 from archives import pack
 from attached import wait_for_files
 from browser.office import ANNA, INES
-from harness import FOLDER, Node, fetch, jotchain, wait_for, wait_until_idle
-from jotchain.encoding import to_base64url
+from harness import FOLDER, Node, jotchain, wait_for, wait_until_idle
 from keyfiles import write_line
 from laboratories import sign_in
 from previews import request_design
-from releases.recorded import ask, write_recovery_code
+from releases.recorded import ask, download_backup, write_recovery_code
 from releases.register import (BY_SIGN_ON, CORRECTED, DELETED, ERASED, ERASED_NAME, FIRST_DAY, MAILBOX, READS,
                                SECOND_DAY, SIGNED, WITH_FILE, set_clock, wait_until_readable)
 from releases.services import Services, assign_locker
@@ -125,19 +124,11 @@ def change_register():
     wait_for_files(node, stored=1)
 
 
-def download_backup():
-    status, file = fetch(node.api + "/v1/backup", b"{}",
-                         {"Authorization": f"Bearer {node.api_key()}", "Content-Type": "application/json"})
-    receipt = {"bytes": len(file), "end": to_base64url(file[-16:])}
-    assert status == call(node, "/v1/backup/receipt", node.api_key(), receipt)[0] == 200
-    return file
-
-
 def use_services():
     """Returns the person who has used single sign-on."""
     services.provider.store_secret(node)
     services.accept_waiting()
-    download_backup()
+    download_backup(node)
     wait_for("single sign-on", lambda: node.status()["sign_on"]["state"] == "ready")
     person = services.person("tove", "clerks").sign_in()
     assign_locker(person, 8)
@@ -156,7 +147,7 @@ def write_statement(name, *arguments):
 
 
 def write_encrypted_backups():
-    (OUT / "download").write_bytes(download_backup())
+    (OUT / "download").write_bytes(download_backup(node))
     with tempfile.TemporaryDirectory(dir="/dev/shm") as other_disk:
         node.cli("backups", "set", f"{other_disk}/place", "--code-file", "recovery_code",
                  "--recovery-sheet", "recovery_sheet.txt")

@@ -14,7 +14,7 @@ import signal
 import subprocess
 import sys
 
-from harness import ENV, JOTCHAIN, Node, clock_ahead, preloading, use_private_network, wait_until_idle
+from harness import ENV, FOLDER, JOTCHAIN, Node, clock_ahead, preloading, use_private_network, wait_until_idle
 from histories import HIDDEN, events_named, wait_for_status
 from releases.recorded import begin_recording
 from releases.register import pack_register
@@ -58,7 +58,8 @@ def drop_future(source: Node) -> None:
 def interrupt_passwd(source: Node) -> None:
     shutil.copytree(source.home, "interrupted", ignore=lambda _, names: [one for one in names if ".jwe" not in one])
     pathlib.Path("new_passphrase").write_text("the new passphrase\n")
-    subprocess.run([JOTCHAIN, "wallet", "passwd", "--home", "interrupted", "--new-passphrase-file", "new_passphrase"],
+    subprocess.run([JOTCHAIN, "wallet", "passwd", "--home", "interrupted", "--new-passphrase-file", "new_passphrase",
+                    "--recovery-sheet", FOLDER / "sheet"],
                    env=ENV | preloading("die_at_sync") | {"DIE_AT_FSYNC": "2"}, check=False, capture_output=True)
     assert pathlib.Path("interrupted/keys.journal").exists()
 

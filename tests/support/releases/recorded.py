@@ -6,8 +6,10 @@ import subprocess
 import time
 
 from archives import CERTIFICATE_SCRIPT, ROOT
-from harness import ENV, FOLDER, Node, clock_ahead
+from harness import ENV, FOLDER, Node, clock_ahead, fetch
+from jotchain.encoding import to_base64url
 from keyfiles import find_recovery_code, write_line
+from signin import call
 
 WEBHOOK_ADDRESS = ("127.0.54.1", 18054)  # of the recorded webhook; no other test uses it
 VOUCHED = "--authority-cert=root.pem", "--require-stamp", "--witness-policy=witnesses.policy", "--require-witnesses"
@@ -35,6 +37,14 @@ def write_recovery_code(node):
     node.cli("wallet", "passwd", "--new-passphrase-file", write_line("same", ENV["JOTCHAIN_PASSPHRASE"]),
              "--recovery-sheet", FOLDER / "sheet")
     pathlib.Path("recovery_code").write_text(find_recovery_code((FOLDER / "sheet").read_text()) + "\n")
+
+
+def download_backup(node):
+    status, file = fetch(node.api + "/v1/backup", b"{}",
+                         {"Authorization": f"Bearer {node.api_key()}", "Content-Type": "application/json"})
+    receipt = {"bytes": len(file), "end": to_base64url(file[-16:])}
+    assert status == call(node, "/v1/backup/receipt", node.api_key(), receipt)[0] == 200
+    return file
 
 
 def run_certificate_script(*arguments, sources=ROOT):
