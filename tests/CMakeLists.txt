@@ -213,7 +213,7 @@ set_tests_properties(sim_attacks sim_attacks_version_1 sim_scenarios sim_scenari
     second_client_random second_client_files libraries_install record_certificates bad_days_short docs_verify
     secrets_never_leak node_killed second_copy swarm_reconnects metrics_alerts storage_restart finality_recover
     status_problems package_mixed package_upgrades package_installs source_installs
-    archive_other_releases server_releases four_sites four_sites_https four_sites_mixed bad_days_lone
+    archive_other_releases server_releases four_sites four_sites_https bad_days_lone
     released_files PROPERTIES COST 1000)
 set_tests_properties(pentest_brief second_client_simulated lint_catches PROPERTIES COST 100)
 # These run whole demos.  Miners give way to other programs, so beside nine tests a demo could miss its deadlines.

@@ -15,7 +15,7 @@ from .ctest import FIRST_TIER, Test
 TESTS_BY_PATH = {
     r"(src|programs|tests)/.*[.][ch]pp|web/src/.*": "tidy",
     r".*_test[.]cpp|tests/.*[.](py|toml)": "security_tables",
-    r"(src/(?!testing/)|programs/jotchain/)(?!.*_(test|fixture)[.]).*": "first reference_pages released_interface",
+    r"(src/(?!testing/)|programs/jotchain/)(?!.*_(test|fixture)[.]).*": "first reference_pages",
     r"src/(foundation|protocol|language)/(?!.*_(test|fixture)[.]).*": "vectors template_.* contract_gas_.*",
     r"src/testing/sim/.*|programs/sim/.*": "sim_short",
     r"tests/finality/.*(?<![.]md)": "finality_model",
@@ -24,8 +24,8 @@ TESTS_BY_PATH = {
     r"tests/vectors/.*|tests/second_client/.*": ".*vectors difficulty_oracle",
     r"tests/released/[0-9a-f]+/.*": "released_.*",
     r"web/.*(?<![.]md)": "web_test translations page_bundle page_shows",
-    r"clients/js/.*(?<![.]md)": "client_js client_js_vectors client_js_types released_interface web_test",
-    r"clients/python/.*(?<![.]md)": "client_python client_python_vectors released_interface",
+    r"clients/js/.*(?<![.]md)": "client_js client_js_vectors client_js_types web_test",
+    r"clients/python/.*(?<![.]md)": "client_python client_python_vectors",
     r".*[.]md": "document_links reference_pages",
 }
 RECENT_COMMITS = 30  # One push has several commits, and CI runs only for the last one.
@@ -45,7 +45,8 @@ def find_changed_files(commit: str) -> list[str]:
 
 def find_unreleased_files() -> list[str] | None:
     """Returns the files that differ from the last release, or None if Git does not know the releases."""
-    releases = [path.parent.name for path in Path("tests/released").glob("*/interface.txt")]
+    releases = [path.parent.name for path in Path("tests/released").glob("*/files.tar.xz")]
+    assert releases, "tests/released has no release"
     newest = subprocess.run(["git", "rev-list", "--max-count=1", *releases, "--"], capture_output=True, text=True)
     return None if newest.returncode else find_changed_files(newest.stdout.strip())
 

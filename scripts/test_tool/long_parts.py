@@ -9,6 +9,7 @@ from .run import Run
 from .tiers import SHARE_LABELS, configure_release, run_fuzz_tests, select
 
 Part = Callable[[Run, int], None]  # takes the factor
+BUILT_RELEASES = ["62f6275", "347afac"]  # for server_releases, and for the tests with the last release
 
 
 def test_label(label: str) -> Part:
@@ -46,7 +47,7 @@ def run_shares(run: Run, _: int) -> None:
 
 def build_releases(run: Run, _: int) -> None:
     """The packages stay in a cache, so an interrupted run goes on with the next one."""
-    for release in sorted(path.parent.name for path in Path("tests/released").glob("*/interface.txt")):
+    for release in BUILT_RELEASES:
         run.check(f"package of release {release}", "env", "PYTHONPATH=tests/support", sys.executable, "-Bc",
                   f"from releases.packages import build_old_package; build_old_package('{release}')", skip_code=77)
 

@@ -103,9 +103,9 @@ def check_settings():
 
 
 def check_network():
-    jotchain("wallet", "new")
+    jotchain("wallet", "new", "--no-recovery-sheet")
     jotchain("network", "create", "--name", "minimal", "--difficulty", 256,
-             "--single-admin")
+             "--template", "faculty", "--open", "--single-admin")
     founder = Node("founder", "node", "--mine", "--alone")
     transaction = json.loads(jotchain("submit", STUDENT, "--json"))
     assert transaction["receipt"]["events"][0]["text"] == "Registered student", transaction

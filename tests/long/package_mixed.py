@@ -1,7 +1,8 @@
-"""A node of an earlier release and a new one share a network, whichever of them has created it.  Each mines and votes,
+"""A node of the last release and a new one share a network, whichever of them has created it.  Each mines and votes,
 both votes are needed for finality, and private values travel both ways.  The commands of each version use the node of
 the other."""
 import harness
+from archives import LAST_RELEASE
 from releases.programs import NEW, Desk, unpack_program, using
 
 
@@ -10,7 +11,7 @@ def check(label, first, second, *options):
     registration = using(second, member).new_wallet("miner,witness,registrar,reads_students")
     using(first, founder).cli("wallet", "new")
     founder.cli("network", "create", "--name", label, "--single-admin", "--difficulty", 256, "--interval", 1,
-                *registration, *options)
+                "--template", "faculty", *registration, *options)
     founder.start()
     using(second, member).start(link=founder.magnet)
     harness.wait_for_peers(*nodes)
@@ -28,11 +29,8 @@ def check(label, first, second, *options):
         node.kill()
 
 
-old = unpack_program("eab3a6f")
-check("old_1", old, NEW)
-check("new_1", NEW, old, "--protocol-version", 1)
-for release, protocol in ("54274d0", 2), ("62f6275", 3), ("6761c5f", 3), ("300bb13", 3), ("80572ac", 4):
-    old = unpack_program(release)
-    for kind, *closed in ("open",), ("closed", "--closed"):
-        check(f"old_{kind}_{release}", old, NEW, *closed)
-        check(f"new_{kind}_{release}", NEW, old, "--protocol-version", protocol, *closed)
+old = unpack_program(LAST_RELEASE)
+check("old_open", old, NEW)
+check("new_open", NEW, old, "--open")
+check("old_closed", old, NEW, "--closed")
+check("new_closed", NEW, old)

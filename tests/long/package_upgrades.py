@@ -1,4 +1,4 @@
-"""dpkg upgrades the package of each earlier release while two of its nodes run.  The nodes restart one after the other.
+"""dpkg upgrades the package of the last release while two of its nodes run.  The nodes restart one after the other.
 They keep their blocks, wallets, private values and votes, and old and new nodes work together.
 
 package_upgrades.py /usr/bin/jotchain
@@ -12,7 +12,7 @@ import signal
 import subprocess
 import sys
 
-from archives import RELEASES
+from archives import LAST_RELEASE
 from releases.packages import ROOT, build_old_package, find_new_package, run, skip
 
 OWN_MOUNTS = ["unshare", "--mount", "--propagation", "private"]
@@ -60,13 +60,14 @@ def check_upgrade(old, new):
         harness.wait_for_peers(*nodes)
 
     second = Node("second")
-    first, = harness.create_network("upgrade", 1, "--interval", 1, *second.new_wallet("miner,registrar,reads_students"))
+    first, = harness.create_network("upgrade", 1, "--interval", 1, *second.new_wallet("miner,registrar,reads_students"),
+                                    template="faculty", closed=True)
     nodes = [first.start(), second.start(link=first.magnet)]
     harness.wait_for_peers(*nodes)
     register(first, 1)
     keys = {path: path.read_bytes() for path in FOLDER.glob("*/*.jwe")}
     old_program = pathlib.Path(harness.JOTCHAIN).read_bytes()
-    old_version = re.search(r"\d+\.\d+\.\d+", harness.jotchain("--version"))[0].replace("0.1.0", "0.3.0 or older")
+    old_version = re.search(r"\d+\.\d+\.\d+", harness.jotchain("--version"))[0]
 
     install(new)
     assert pathlib.Path(harness.JOTCHAIN).read_bytes() != old_program
@@ -91,31 +92,15 @@ def check_upgrade(old, new):
     assert all(path.read_bytes() == content for path, content in keys.items())
 
     first.kill(signal.SIGTERM)
-    values = (first.home / "private.log").read_bytes()
-    install(old)
-    if old_version == "0.5.0":  # it makes these files again (UPGRADING.md)
-        run("rm", "-r", first.home / "state", first.home / "private_index", *first.home.glob("read_model.db*"))
-    if old_version == "0.6.0":
-        run("rm", "-r", first.home / "state")
-    if old_version in ("0.5.0", "0.6.0", "0.7.0"):  # they have the same data format
-        register(first.start(port=first.port), 4)
-        assert "Student 3" in first.cli("state", "students")
-        return
-
-    # The old program would take the converted private values for damaged, so it must refuse the directory.
-    refusal = subprocess.run([harness.JOTCHAIN, "node", "--home", first.home], capture_output=True, text=True,
-                             env=harness.ENV, timeout=120)
-    assert refusal.returncode and "format_version: it has version 2" in refusal.stderr, refusal
-    assert (first.home / "private.log").read_bytes() == values
+    install(old)  # it has the same data format
+    register(first.start(port=first.port), 4)
+    assert "Student 3" in first.cli("state", "students")
 
 
 if os.geteuid() != 0 or subprocess.run([*OWN_MOUNTS, "true"]).returncode:
     skip("root and a mount namespace are needed")
 if "--in-namespace" not in sys.argv:
-    for release in RELEASES:
-        packages = build_old_package(release), find_new_package()
-        if code := subprocess.call([*OWN_MOUNTS, sys.executable, __file__, sys.argv[1], "--in-namespace", *packages]):
-            sys.exit(code)
-    sys.exit()
+    packages = build_old_package(LAST_RELEASE), find_new_package()
+    sys.exit(subprocess.call([*OWN_MOUNTS, sys.executable, __file__, sys.argv[1], "--in-namespace", *packages]))
 mount_overlays()
 check_upgrade(*sys.argv[3:])

@@ -140,8 +140,8 @@ def test_failures_skips_and_cases_are_counted(tmp_path):
 
 
 def test_a_release_that_cannot_be_built_here_is_skipped(tmp_path, monkeypatch):
-    (tmp_path / "tests/released/no_commit").mkdir(parents=True)
-    (tmp_path / "tests/released/no_commit/interface.txt").touch()
+    monkeypatch.setattr(long_parts, "BUILT_RELEASES", ["no_commit"])
+    (tmp_path / "tests").mkdir()
     (tmp_path / "tests/support").symlink_to(ROOT / "tests/support")
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))

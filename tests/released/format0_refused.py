@@ -10,7 +10,6 @@ from archives import unpack
 from releases.format0 import OLD
 from harness import ENV, FOLDER, JOTCHAIN, Node, jotchain
 from homes import hash_home
-from releases.interface import read_help_pages
 
 ADVICE = '"Networks of format 0" in UPGRADING.md'
 node = Node("old/ordinary")
@@ -21,6 +20,16 @@ def check_refused(*command):
     output = node.cli(*command, code=1)
     assert "format 0" in output and ADVICE in output and "jotchain-migrate" in output, (command, output)
     assert "delete" not in output and hash_home(node) == before, (command, output)
+
+
+def read_help_pages(*command):
+    """Returns the help of a command and of all commands below it, by their words."""
+    pages = {command: jotchain(*command, "--help") if command else jotchain("help", "--all")}
+    for heading, text in re.findall(r"^(\S.*):\n((?:  .*\n)+)", pages[command] + "\n", re.MULTILINE):
+        if heading not in ("Arguments", "Options", "Example"):
+            for name in re.findall(r"^  ([a-z-]+) ", text, re.MULTILINE):
+                pages |= read_help_pages(*command, name)
+    return pages
 
 
 def complete(command):

@@ -54,8 +54,6 @@ def extract_old_sources(release, folder, *paths):
 def build_old_package(release):
     """Builds it once, and keeps it for all checkouts.  You can also put the package of the release there."""
     system = platform.freedesktop_os_release().get("VERSION_CODENAME")
-    if release == "eab3a6f" and system != "bookworm":
-        skip("release 0.2.0 builds only on Debian 12")
     kept = CACHE / f"{release}_{system}.deb"
     if kept.exists():  # the lock may be held for the build of another release
         return kept
@@ -64,7 +62,7 @@ def build_old_package(release):
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not kept.exists():
             sources = extract_old_sources(release, pathlib.Path(folder))
-            needs_debians_tools = not (sources / "cmake/clang_with_gcc.cmake").exists()  # up to 0.7.0
+            needs_debians_tools = not (sources / "cmake/clang_with_gcc.cmake").exists()
             path = "/usr/sbin:/usr/bin" if needs_debians_tools else os.environ["PATH"]
             build_package(sources, PATH=path).rename(kept)
     return kept
