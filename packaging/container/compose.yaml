@@ -14,7 +14,7 @@ x-node: &node
     test: [CMD, wget, -q, -O, /dev/null, "http://127.0.0.1:8001/healthz"]
 
 x-settings: &settings
-  JOTCHAIN_PASSPHRASE: ${JOTCHAIN_PASSPHRASE:?Set a passphrase of at least 12 characters for the wallets.}
+  JOTCHAIN_PASSPHRASE: &passphrase ${JOTCHAIN_PASSPHRASE:?Set a passphrase of at least 12 characters for the wallets.}
   JOTCHAIN_MINE: "true"
 
 services:
@@ -63,8 +63,10 @@ services:
 
   copy:
     <<: *node
-    command: [replicate, --to, "postgresql://ledger@postgres/ledger"]
+    # The connection does not leave this machine.
+    command: [replicate, --to, "postgresql://ledger@postgres/ledger?sslmode=disable"]
     environment:
+      JOTCHAIN_PASSPHRASE: *passphrase
       JOTCHAIN_PEER: one:6881,two:6881,three:6881
       PGPASSWORD: &password ${POSTGRES_PASSWORD:?Set a password for the database.}
     depends_on:

@@ -60,7 +60,7 @@ Create a network in your browser:
 
 Or create it in the terminal:
   jotchain wallet new
-  jotchain network create --name NAME --single-admin
+  jotchain network create --name NAME --template faculty --single-admin
   jotchain node --mine --detach
 
 `jotchain help --all` lists all commands. `jotchain help COMMAND` explains one.)";

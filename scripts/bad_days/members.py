@@ -128,10 +128,10 @@ def start_network(protocol_version: int, is_closed: bool) -> list[Member]:
     founder.node.new_wallet("")
     wallets = [word for member in others for word in member.node.new_wallet(
         "miner,witness" + (",reads_notes" if member.is_reader and not is_closed else ""))]
-    options = (["--closed", "--private-keep-seconds=0"] if is_closed
-               else [word for name in WRITERS for word in Key(name).registration("writer")])
+    options = (["--private-keep-seconds=0"] if is_closed
+               else ["--open", *(word for name in WRITERS for word in Key(name).registration("writer"))])
     founder.node.cli("network", "create", "--name", "bad-days", "--single-admin", "--interval", 1, "--difficulty", 256,
-                     "--protocol-version", protocol_version, *wallets, *options)
+                     "--template", "none", "--earlier", "--protocol-version", protocol_version, *wallets, *options)
     founder.start()
     for member in others:
         member.start(founder.node.magnet)

@@ -10,12 +10,11 @@ from jotchain.wallet import validity
 
 from . import LoadError, show_progress
 from .keys import FastWallet, generate_primes
-from .nodes import TIMEOUT_SECONDS, open_nodes, wait_until, wait_until_idle
+from .nodes import TIMEOUT_SECONDS, open_nodes, wait_until_idle
 from .tokens import write_tokens
 
 CONTRACT = pathlib.Path(__file__).with_name("notes.jot")
 LIFETIME_SECONDS = 86_400  # the limit of rule 4.03
-NOTICE_BLOCKS = 64  # new parameters apply after this many blocks
 NETWORK_OPTIONS = "nodes", "wallets", "size", "interval", "difficulty", "protocol_version", "set", "closed"
 
 
@@ -96,29 +95,24 @@ class Folder:
         with open_nodes(options.program, self._network, options.nodes) as nodes:
             founder = nodes[0]
             changes = [f"--set={name}={value}" for name, value in options.set.items()]
-            # An older program can change parameters only later.
-            can_set = "--set" in founder.run_command("network", "create", "--help")
             choices = {"interval": options.interval, "difficulty": options.difficulty,
                        "protocol-version": options.protocol_version}
-            founder.run_command("network", "create", "--name", "load", "--single-admin", *(changes if can_set else []),
+            founder.run_command("network", "create", "--name", "load", "--template", "none", "--single-admin", *changes,
                                 *(f"--{name}={value}" for name, value in choices.items() if value),
-                                *(["--closed"] if options.closed else []), *self._create_wallets(nodes, keys))
+                                *(["--earlier"] if options.protocol_version else []),
+                                "--closed" if options.closed else "--open", *self._create_wallets(nodes, keys))
             founder.start("node", "--mine", "--read-model", "off")
             for node in nodes[1:]:
                 node.start("join", founder.ready["magnet"], "--vote", "--read-model", "off")
             founder.run_command("contract", "register", CONTRACT)
-            if changes and not can_set:
-                founder.run_command("network", "params", *changes)
-                show_progress(f"The new parameters apply after {NOTICE_BLOCKS} blocks.")
             write_tokens(self.tokens, keys, times | {"aud": founder.ready["network"]}, options.size, count)
-            wait_until("the parameters apply", lambda: options.set.items() <= founder.get("/v1/network")["params"].items(),
-                       TIMEOUT_SECONDS + NOTICE_BLOCKS * options.interval)
             wait_until_idle(nodes)
 
     def _create_wallets(self, nodes, keys):
         """Returns the arguments that register them."""
         for node in nodes:
-            node.run_command("wallet", "new", "--name", node.name, "--token", f"{node.home}.token")
+            node.run_command("wallet", "new", "--name", node.name, "--token", f"{node.home}.token",
+                             "--no-recovery-sheet")
         arguments = [f"--wallet={node.home}.token=miner,witness" for node in nodes[1:]]
         for number, primes in enumerate(keys):
             path = self._network / f"writer{number}.token"

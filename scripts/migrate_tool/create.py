@@ -38,6 +38,7 @@ def _write_genesis(plan: Plan, program: Program, founder: Member, home: Path, li
     genesis.unlink(missing_ok=True)
     program.run(
         "network", "create", "--home", home, "--single-admin", f"--name={plan.old.definition['name']}",
+        "--earlier", "--open", "--template=university",  # each network of format 0 was that
         f"--founder={founder.name}", "--interval", plan.params["interval_seconds"],
         "--difficulty", plan.params["difficulty_min"], "--miner-spacing", plan.params["miner_spacing"],
         "--segment-blocks", plan.params["segment_blocks_max"],

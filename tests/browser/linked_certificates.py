@@ -42,7 +42,7 @@ MARKUP = "<img src=x onerror=alert(1)>"
 node = Node(ANNA.home.name)
 (FOLDER / "school.jot").write_text(SOURCE.replace("LINKED", ""))
 # The library of release 0.5.0, which the last case uses, reads no contract in parts.
-node.cli("network", "create", "--template", FOLDER / "school.jot", "--closed", "--name", "School",
+node.cli("network", "create", "--template", FOLDER / "school.jot", "--earlier", "--name", "School",
          "--founder", ANNA.name, "--single-admin", "--difficulty", 256, "--interval", 1, "--protocol-version", 3)
 node.start("--alone")
 wait_for("the reader", lambda: node.get("/v1/status", signed_in=True).get("private", {}).get("is_current"))

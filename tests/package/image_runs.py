@@ -23,7 +23,9 @@ empty = Container("empty", {})
 assert "Common commands" in empty.run(*START, "--help") and "Wallets" in empty.run(*START, "help", "--all")
 assert "(built in)" in empty.run("jotchain", "--version") and not list(ROOT_FOLDER.rglob("libtorrent*"))
 assert "JOTCHAIN_CREATE" in empty.run(*START, code=2)
-for variables, words in [({"JOTCHAIN_CREATE": "x"}, "JOTCHAIN_PASSPHRASE"),
+for variables, words in [({"JOTCHAIN_CREATE": "x"} | PASSPHRASE, "JOTCHAIN_TEMPLATE"),
+                         ({"JOTCHAIN_CREATE": "x"} | PASSPHRASE, "\n  membership "),
+                         ({"JOTCHAIN_CREATE": "x", "JOTCHAIN_TEMPLATE": "none"}, "JOTCHAIN_PASSPHRASE"),
                          ({"JOTCHAIN_CREATE": "x", "JOTCHAIN_JOIN": "y"}, "only one"),
                          ({"JOTCHAIN_CREATE": "x", "JOTCHAIN_CLOSED": "yes please"} | PASSPHRASE, "true or false")]:
     assert words in empty.run("env", *map("=".join, variables.items()), *START, code=2)
@@ -39,7 +41,8 @@ POD = {"JOTCHAIN_API_PORT": "tcp://10.0.0.8:8001",
        "JOTCHAIN_PORT_8001_TCP_PORT": "8001", "JOTCHAIN_SERVICE_HOST": "10.0.0.7", "JOTCHAIN_SERVICE_PORT": "8001"}
 NAME = "$(reboot) & 'Co'"
 (FOLDER / "secret").write_text("a passphrase in a file\n")
-first = Container("jotchain", POD | {"JOTCHAIN_CREATE": NAME, "JOTCHAIN_PASSPHRASE_FILE": "/run/secret"},
+first = Container("jotchain", POD | {"JOTCHAIN_CREATE": NAME, "JOTCHAIN_PASSPHRASE_FILE": "/run/secret",
+                                     "JOTCHAIN_TEMPLATE": "faculty", "JOTCHAIN_CLOSED": "false"},
                   {"/data": create_volume("first"), "/run/secret": FOLDER / "secret"})
 first.start()
 ready = first.wait_for("ready")
@@ -73,9 +76,9 @@ for container in first, reader:
 first.run("jotchain", "submit", student(1), "--passphrase-file", "/run/secret")
 wait_for("the record", lambda: '"students":1' in reader.run("jotchain", "state"))
 
-# A node that waits for its admission to a closed network survives a restart.
-founder = Container("founder", PASSPHRASE | {"JOTCHAIN_CREATE": "labs", "JOTCHAIN_CLOSED": "true",
-                                             "JOTCHAIN_TEMPLATE": "calibration", "JOTCHAIN_OWNER": "alpha=Alpha Labs"})
+# By default, a network is closed.  A node that waits for its admission survives a restart.
+founder = Container("founder", PASSPHRASE | {"JOTCHAIN_CREATE": "labs", "JOTCHAIN_TEMPLATE": "calibration",
+                                             "JOTCHAIN_OWNER": "alpha=Alpha Labs"})
 founder.start()
 link = founder.wait_for("ready")["magnet"]
 assert "Alpha Labs" in founder.run("jotchain", "organisation", "list")

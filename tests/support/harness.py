@@ -18,10 +18,12 @@ import time
 import urllib.error
 import urllib.parse
 import urllib.request
+import uuid
 from collections.abc import Callable
 
 CLONE_NEWNET = 0x40000000
 KEY_SHIMS = "quick_pbkdf2", "kept_rsa_keys"
+UNIVERSITY = "--earlier", "--open", "--template", "university"  # for a test that runs `network create` itself
 QUICK_DEMO = ("demo", "--difficulty", "1000000")  # readme_commands.py runs the demo with the default difficulty
 JOTCHAIN = sys.argv[1]
 TESTS = pathlib.Path(__file__).resolve().parents[1]
@@ -33,16 +35,29 @@ CLIENTS = TESTS.parent / "clients"
 sys.path.insert(0, str(CLIENTS / "python"))
 FOLDER = pathlib.Path(tempfile.mkdtemp(prefix="jotchain_test_"))
 atexit.register(shutil.rmtree, FOLDER, ignore_errors=True)
+SHEETS = pathlib.Path(tempfile.mkdtemp(prefix="jotchain_sheets_"))  # apart, because tests search FOLDER for secrets
+atexit.register(shutil.rmtree, SHEETS, ignore_errors=True)
 CACHE = TESTS.parent / "build/test_cache"  # what one test computes for all others
 ENV = {name: value for name, value in os.environ.items() if not name.startswith("JOTCHAIN_")}
 ENV |= {"JOTCHAIN_PASSPHRASE": "a passphrase for tests", "HOME": str(FOLDER), "XDG_CONFIG_HOME": f"{FOLDER}/.config"}
 
 
+def name_sheet(arguments):
+    """Without a terminal, a command that sets a passphrase needs a file for the recovery sheet.  Returns that option,
+    unless the arguments say what happens to the sheet, or the key is in an HSM."""
+    words = [*map(str, arguments)]
+    makes_sheet = words[:1] == ["setup"] or words[:1] == ["wallet"] and (
+        words[1:2] in (["new"], ["import"], ["passwd"], ["recover"]) or "--install" in words)
+    if not makes_sheet or any("recovery-sheet" in word or word.startswith("pkcs11:") for word in words):
+        return []
+    return ["--recovery-sheet", str(SHEETS / uuid.uuid4().hex)]
+
+
 def jotchain(*arguments, code=0, timeout=120, env=None):
     """Runs a command and returns its stdout.  If `code` is not 0, it returns stderr, or stdout if stderr
     is empty."""
-    result = subprocess.run([JOTCHAIN, *map(str, arguments)], env=env or ENV, timeout=timeout,
-                            capture_output=True, text=True)
+    result = subprocess.run([JOTCHAIN, *map(str, arguments), *name_sheet(arguments)], env=env or ENV,
+                            timeout=timeout, capture_output=True, text=True)
     assert result.returncode == code, f"{arguments}: exit {result.returncode}, not {code}\n" \
                                     f"{result.stdout}{result.stderr}"
     return (result.stdout if code == 0 else result.stderr or result.stdout).strip()
@@ -237,11 +252,12 @@ class Node:
         atexit.register(self.kill)
         NODES.append(self)
 
-    def create_network(self, name="test", *options, key=None, founder=None, template=None, closed=False,
+    def create_network(self, name="test", *options, key=None, founder=None, template="university", closed=False,
                        organisation=None, protocol=None, difficulty=256, key_bits=None):
         """Creates a network in this data directory, and returns the node, which is not started yet.  The node imports
         the `key` with this name from tests/keys, or keeps its wallet, or gets a new one.  `organisation` is ID=NAME,
-        and the founder becomes its manager.  Further `options` are those of `network create`."""
+        and the founder becomes its manager.  Further `options` are those of `network create`.  Unlike a user, a test
+        can get the retired template, which is quick to compile, and an old protocol version."""
         if key:
             self.cli("wallet", "import", TESTS / f"keys/{key}.pem")
         elif not (self.home / "wallet.jwe").exists():
@@ -249,7 +265,9 @@ class Node:
         values = {"--name": name, "--founder": founder, "--template": template, "--organisation": organisation,
                   "--protocol-version": protocol, "--difficulty": difficulty,
                   "--set": key_bits and f"key_bits_max={key_bits}"}
-        self.cli("network", "create", "--single-admin", *(["--closed"] if closed else []),
+        is_earlier = template == "university" or protocol or "--protocol-version" in options
+        self.cli("network", "create", "--single-admin", *([] if closed or "--closed" in options else ["--open"]),
+                 *(["--closed"] if closed else []), *(["--earlier"] if is_earlier else []),
                  *(word for pair in values.items() if pair[1] is not None for word in pair), *options)
         return self
 

@@ -189,9 +189,13 @@ class Machine:
 
     def set_up(self, *options: object, program: str = "/root/jotchain", stdin: str = "", code: int = 0,
                https: tuple[str, ...] = PEBBLE_OPTIONS) -> str:
-        """Runs the command with --yes.  Returns the link, if there is one, and keeps all `output`."""
+        """Runs the command with --yes.  Returns the link, if there is one, and keeps all `output` with the sheet."""
+        sheet = self.root / "root/sheet"
         self.output = self.run(program, "setup", "--domain", self.domain, "--yes", *https, *options,
-                               stdin=stdin, code=code)
+                               "--recovery-sheet", "/root/sheet", stdin=stdin, code=code)
+        if sheet.exists():
+            self.output += sheet.read_text()
+            sheet.unlink()
         return "".join(re.findall(r"https://\S+/#welcome/setup/\S+", self.output))
 
     def set_timer(self, delay: str) -> None:

@@ -43,7 +43,7 @@ class PermitOffice:
         pathlib.Path("permits.jot").write_text(SOURCE)
         self.node = node = Setup("office", "--no-open", "--alone", "--template", "permits.jot",
                                  "--recovery-sheet", pathlib.Path("sheet").resolve())
-        node.create(name="Town", closed=True, token=ANNA.registration_request(ANNA.name))
+        node.create(name="Town", token=ANNA.registration_request(ANNA.name))
         wait_until_readable(node.wait_until_ready(), "licences")
         self.anna = sign_in(node, ANNA)
         self.keys = [f"L{number}" for number in range(1, licences + 1)]

@@ -81,10 +81,11 @@ def check_background_node(system: System) -> None:
         with contextlib.suppress(ProcessLookupError):
             os.kill(pid, signal.SIGKILL)
 
-    system.jotchain("wallet", "new", "--name", "Office")
+    system.jotchain("wallet", "new", "--name", "Office", "--no-recovery-sheet")
     system.jotchain("wallet", "unlock", "--for", "10m")
     try:
-        system.jotchain("network", "create", "--name", "portable", "--single-admin", "--difficulty", 256)
+        system.jotchain("network", "create", "--name", "portable", "--single-admin", "--difficulty", 256,
+                        "--template", "faculty")
         system.jotchain("node", "--mine", "--alone", "--detach", "--port", -1)
         pid = int(system.path("/tmp/.jotchain/lock").read_text())
         atexit.register(kill_if_running)

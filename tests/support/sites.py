@@ -41,7 +41,7 @@ def wait_until_running(server: Machine) -> None:
 
 def install_admin_wallet(server: Machine) -> None:
     shutil.copy(TESTS / "keys/alice.pem", server.root / "root")
-    run_with_wallet(server, "wallet", "import", "/root/alice.pem")
+    run_with_wallet(server, "wallet", "import", "/root/alice.pem", "--no-recovery-sheet")
 
 
 def run_with_wallet(server: Machine, *arguments: object) -> str:
@@ -55,7 +55,7 @@ def administer(server: Machine, *arguments: object) -> str:
 
 def found(server: Machine) -> Machine:
     call_setup(server.set_up("--backup-to", "/mnt/alpha"), {
-        "name": "Cooperative", "closed": True, "organisation": {"id": "alpha", "name": "Alpha"},
+        "name": "Cooperative", "template": "faculty", "organisation": {"id": "alpha", "name": "Alpha"},
         "token": Key(KEYS["alpha"]).registration_request("Alice", organisation="alpha")})
     wait_until_running(server)
     install_admin_wallet(server)

@@ -28,7 +28,6 @@
 #include "lang/compiler.hpp"
 #include "ledger/tx.hpp"
 #include "log/logger.hpp"
-#include "templates/catalog.hpp"
 #include "text/input_limits.hpp"
 #include "workbench/calls.hpp"
 #include "workbench/testing.hpp"
@@ -82,8 +81,6 @@ class DevSession {
                               {"name", wallet.name},
                               {"roles", Json::Array(wallet.roles.begin(), wallet.roles.end())}}));
         }
-        if (network_.contracts().built_in() == templates::find_built_in(templates::kDefaultName))
-            table += fmt::format("{}\n", templates::kSuccessorAdvice);
         log_.write(
             "ready",
             fmt::format("The test network is ready. Its web page and API: {}\n"

@@ -72,6 +72,7 @@ DevNetwork::DevNetwork(const DevNetworkOptions& options)
       contracts_{template_name_},
       api_port_{options.api_port},
       keeps_home_{options.keep || !options.home.empty()} {
+    setup::require_offered(template_name_);
     auto roles = contracts_.admin_roles();
     roles.insert({"admin", "miner", "witness"});
     wallets_.push_back({kFounder, {roles.begin(), roles.end()}, {}, {}});
@@ -179,7 +180,8 @@ void DevNetwork::create_network() const {
                                        "256",
                                        "--interval",
                                        "1",
-                                       "--single-admin"};
+                                       "--single-admin",
+                                       "--open"};  // only this machine can reach it
     arguments.push_back("--template=" + template_name_);
     if (contracts_.needs_organisation())
         arguments.insert(arguments.end(), {"--organisation", kOrganisation});

@@ -27,7 +27,7 @@ class StopSignals {
 
 struct DevNetworkOptions {
     std::vector<std::string> wallets;  // NAME[=ROLE,…]; empty: alice and bob
-    std::string template_name = templates::kDefaultName;
+    std::string template_name;
     std::string home;     // data directory; empty: a temporary one
     int api_port = 0;     // 0: any
     bool sample = false;  // add the wallets that the sample data of the template needs

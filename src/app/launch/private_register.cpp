@@ -120,7 +120,6 @@ bool create_private_register(const WalletLocation& location, const std::string& 
     network.contracts = setup::NetworkTemplate{notary::kNotaryTemplate};
     network.difficulty = kRegisterDifficulty;
     network.interval_seconds = 1;  // no block is faster, so the difficulty never rises
-    network.is_closed = true;
     const auto signer = create_register_wallet(location, setup::choose_key_bits(network));
     write_register_settings(home);
     setup::write_genesis_file(network, *signer, home, store::DataDir{home});

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "setup/network_template.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <filesystem>
 
+#include "client/client.hpp"
 #include "client/clock.hpp"
 #include "client/contracts/upload_plan.hpp"
 #include "client/errors.hpp"
@@ -143,8 +146,21 @@ std::vector<Json> NetworkTemplate::sign_registration(jose::Signer& admin) const 
 
 std::string list_template_names() {
     std::vector<std::string> names;
-    for (const auto& one : templates::list_built_in()) names.push_back(one.name);
+    for (const auto& one : templates::list_built_in())
+        if (!one.is_retired) names.push_back(one.name);
     return join(names);
+}
+
+void require_offered(const std::string& template_name) {
+    const auto* named = templates::find_built_in(template_name);
+    if (!template_name.empty() && (named == nullptr || !named->is_retired)) return;
+    auto text = named == nullptr ? "The network needs a template."
+                                 : "A new network cannot get the template " + named->name + '.';
+    text += " Pass --template with the source of a contract, or with one of these names:";
+    for (const auto& one : templates::list_built_in())
+        if (!one.is_retired)
+            text += fmt::format("\n  {:<12} {}", one.name, text_of(one.summary, "en"));
+    throw UsageError{text};
 }
 
 }  // namespace setup

@@ -57,7 +57,9 @@ class NetworkTemplate {
     std::set<std::string> all_roles_;
 };
 
-/// Returns the names of the built-in templates, for a sentence.
+/// Returns the names of the templates that a new network can get, for a sentence.
 std::string list_template_names();
+/// Throws UsageError, which lists the templates, if the name is empty or that of a retired one.
+void require_offered(const std::string& template_name);
 
 }  // namespace setup

@@ -191,6 +191,13 @@ void add_first_actions(NewNetwork options, jose::Signer& signer, GenesisBuilder&
 
 }  // namespace
 
+void require_present_version(std::int64_t protocol_version) {
+    if (protocol_version < kOldestNewVersion)
+        throw UsageError{fmt::format(
+            "A new network needs protocol version {} or later. Leave out --protocol-version.",
+            kOldestNewVersion)};
+}
+
 ledger::Params params_of(const NewNetwork& options) {
     options.contracts.check_version(options.protocol_version);
     if (const auto& organisation = options.organisation; !organisation.id.empty()) {
@@ -201,8 +208,7 @@ ledger::Params params_of(const NewNetwork& options) {
         check_name(organisation.name);
     }
     if (options.is_closed && options.protocol_version < 2)
-        throw UsageError{"A closed network needs protocol version 2, because nodes of older "
-                         "releases would serve anyone. Leave out --protocol-version 1."};
+        throw UsageError{"A closed network needs protocol version 2. Pass --open."};
     ledger::Params params;
     params.checkpoint_interval = chain::default_checkpoint_interval(options.protocol_version);
     params.interval_seconds = options.interval_seconds;

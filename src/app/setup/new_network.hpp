@@ -43,9 +43,14 @@ struct NewNetwork {
     std::int64_t private_keep_seconds = ledger::Params{}.private_keep_seconds;
     std::int64_t segment_blocks = ledger::Params{}.segment_blocks_max;
     std::int64_t protocol_version = ledger::highest_protocol_version();
-    bool is_closed = false;            // only members can read it
+    bool is_closed = true;             // only members can read it
     std::vector<std::string> changes;  // NAME=VALUE; they replace the parameters above
 };
+
+/// Users create networks only from this protocol version on.
+inline constexpr std::int64_t kOldestNewVersion = 4;
+/// Throws UsageError for an older version.
+void require_present_version(std::int64_t protocol_version);
 
 /// Returns the parameters of block 0.  Throws UsageError if the options are not valid.
 ledger::Params params_of(const NewNetwork& options);

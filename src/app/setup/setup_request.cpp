@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "setup/setup_request.hpp"
 
-#include <algorithm>
-
 #include "base/json.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
@@ -21,7 +19,7 @@ namespace {
 
 const NetworkTemplate& choose_template(const TemplateOffers& offers, const Json* chosen) {
     for (const auto& [name, contracts] : offers)
-        if (chosen == nullptr || *chosen == Json{name}) return contracts;
+        if (chosen == nullptr ? offers.size() == 1 : *chosen == Json{name}) return contracts;
     throw UsageError{"The member template must be one of the names that GET /setup lists."};
 }
 
@@ -37,15 +35,10 @@ FirstOrganisation read_first_organisation(const Json& organisation, std::string 
 TemplateOffers list_template_offers(const NewNetwork& network, const std::string& template_name) {
     if (!template_name.empty()) return {{template_name, network.contracts}};
     TemplateOffers offers;
-    for (const auto& built_in : templates::list_built_in()) {
-        try {
-            NetworkTemplate contracts{built_in.name, network.protocol_version};
-            contracts.check_version(network.protocol_version);
-            offers.emplace_back(built_in.name, std::move(contracts));
-        } catch (const UsageError&) {
-            continue;  // it needs a later protocol version
-        }
-    }
+    for (const auto& built_in : templates::list_built_in())
+        if (!built_in.is_retired)
+            offers.emplace_back(built_in.name,
+                                NetworkTemplate{built_in.name, network.protocol_version});
     return offers;
 }
 
@@ -56,20 +49,15 @@ std::string name_node_of(const std::string& organisation) {
 
 Json describe_setup_choices(const NewNetwork& network, const TemplateOffers& offers) {
     Json::Array listed;
-    const bool has_successor = std::ranges::any_of(
-        offers, [](const auto& offer) { return offer.first == templates::kSuccessorName; });
     for (const auto& [name, contracts] : offers) {
-        // A request can still name the default, and gets it if it names none.
-        if (has_successor && name == templates::kDefaultName) continue;
         const auto* built_in = contracts.built_in();
         listed.push_back(Json::object({{"name", name},
                                        {"needs_organisation", contracts.needs_organisation()},
                                        {"summary", built_in ? built_in->summary : Json::object()},
                                        {"title", built_in ? built_in->title : Json::object()}}));
     }
-    return Json::object({{"key_bits_max", choose_key_bits(network)},
-                         {"may_close", network.protocol_version >= 2},
-                         {"templates", std::move(listed)}});
+    return Json::object(
+        {{"key_bits_max", choose_key_bits(network)}, {"templates", std::move(listed)}});
 }
 
 NewNetwork read_setup_request(NewNetwork network, const TemplateOffers& offers,

@@ -24,8 +24,9 @@ std::string name_node_of(const std::string& organisation);
 base::Json describe_setup_choices(const NewNetwork& network, const TemplateOffers& offers);
 
 /// Adds what the page has sent: {"name": NAME OF THE NETWORK, "token": WALLET TOKEN OF THE ADMIN},
-/// and optionally "closed": BOOLEAN, "template": NAME and "organisation": {"id", "name"}.  With the
-/// last, the token must be for its staff.  Throws UsageError.
+/// "template": NAME unless there is only one offer, and optionally "closed": false and
+/// "organisation": {"id", "name"}.  With the last, the token must be for its staff.  Throws
+/// UsageError.
 NewNetwork read_setup_request(NewNetwork network, const TemplateOffers& offers,
                               const std::string& body);
 

@@ -23,6 +23,7 @@ NewNetwork small_network() {
     network.name = "Library";
     network.founder = "founder";
     network.difficulty = 256;
+    network.is_closed = false;  // the genesis file then has all three blocks
     return network;
 }
 

@@ -62,6 +62,7 @@ BuiltIn read_manifest(const std::string& name, const Json& manifest) {
                                    *upgrade.find("new_action")->string(),
                                    *upgrade.find("notice")->string()});
     result.withheld_roles = read_manifest_texts(manifest, "withheld_roles");
+    result.is_retired = base::loose::member_or_null(manifest, "retired") == Json{true};
     return result;
 }
 
@@ -80,8 +81,7 @@ struct TemplateCatalog {
                 for (const auto& [name, word] : *listed->members()) add_word(name, word);
         }
         std::ranges::stable_sort(templates, {}, [](const BuiltIn& one) {
-            return std::tuple{one.name != kDefaultName, one.name != kSuccessorName,
-                              one.sources.empty()};
+            return std::tuple{one.name != kFacultyName, one.sources.empty()};
         });
     }
 

@@ -11,11 +11,9 @@
 
 namespace templates {
 
-/// Scripts rely on the default.  People get its successor, which needs protocol version 3.
-inline constexpr const char* kDefaultName = "university";
-inline constexpr const char* kSuccessorName = "faculty";
-inline constexpr const char* kSuccessorAdvice = "This network has the template university. For a "
-                                                "new faculty, we recommend the template faculty.";
+/// The template of the demo and of `dev`.
+inline constexpr const char* kFacultyName = "faculty";
+inline constexpr const char* kUniversityName = "university";
 
 struct SourceFile {
     std::string path;  // below contracts/
@@ -70,6 +68,7 @@ struct BuiltIn {
     std::vector<KnownFault> faults = {};
     std::vector<Upgrade> upgrades = {};            // the oldest first
     std::vector<std::string> withheld_roles = {};  // only the node of `setup` gets these
+    bool is_retired = false;                       // networks have it, but a new one cannot get it
 
     /// Returns the sources that this generation of the compiler accepts.
     [[nodiscard]] const std::vector<SourceFile>& choose_sources(int generation) const {
@@ -78,7 +77,7 @@ struct BuiltIn {
     }
 };
 
-/// The default one is first.
+/// The faculty is first, and the empty one is last.
 const std::vector<BuiltIn>& list_built_in();
 /// Returns null if there is none with this name.
 const BuiltIn* find_built_in(std::string_view name);

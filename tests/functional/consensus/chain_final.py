@@ -6,7 +6,7 @@ import json
 import re
 import subprocess
 
-from harness import (ENV, FOLDER, JOTCHAIN, Node, student, wait_for, wait_for_same_head,
+from harness import (ENV, FOLDER, JOTCHAIN, UNIVERSITY, Node, student, wait_for, wait_for_same_head,
                      wait_until_idle)
 
 nodes = [Node(f"peer{i + 1}") for i in range(3)]
@@ -19,7 +19,7 @@ for node in nodes:
 founder, second, third = nodes
 listener = Node("listener")
 wallets += listener.new_wallet("registrar")
-facts = json.loads(founder.cli("network", "create", "--json", "--name", "final", "--difficulty",
+facts = json.loads(founder.cli("network", "create", "--json", *UNIVERSITY, "--name", "final", "--difficulty",
                                "256", "--interval", "1", "--single-admin", *wallets))
 assert (facts["witnesses"], facts["offline_tolerated"], facts["malicious_tolerated"]) == (3, 1, 0), facts
 founder.start("--alone")

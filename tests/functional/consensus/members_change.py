@@ -4,7 +4,7 @@ several admins.)"""
 import json
 import re
 
-from harness import FOLDER, Node, student, wait_for, wait_for_same_head
+from harness import FOLDER, UNIVERSITY, Node, student, wait_for, wait_for_same_head
 
 founder, member, second = Node("founder"), Node("member"), Node("second")
 tokens = {}
@@ -14,7 +14,7 @@ for node, name in ((founder, "founder"), (member, "Bob"), (second, "Bob")):
                                   tokens[node]))["id"]
 
 # A network with only one admin needs an explicit option.
-create = ["network", "create", "--name", "members", "--difficulty", "256", "--interval", "1"]
+create = ["network", "create", *UNIVERSITY, "--name", "members", "--difficulty", "256", "--interval", "1"]
 output = founder.cli(*create, "--wallet", f"{tokens[member]}=registrar", code=2)
 assert "only one admin" in output and "--single-admin" in output, output
 assert not (founder.home / "registration_blocks.txt").exists()

@@ -1,11 +1,11 @@
 """Blocks 0 to 2 have a low difficulty, so `network create` is fast on any machine.  From block 3 on, the
 lowest difficulty of the network applies, which is much higher."""
-from harness import Node, claims_of, student
+from harness import UNIVERSITY, Node, claims_of, student
 
 founder = Node("founder")
 founder.cli("wallet", "new")
 (founder.home / "restored.json").write_text("{}")  # as if the wallet came from a backup
-founder.cli("network", "create", "--name", "quick", "--single-admin")
+founder.cli("network", "create", *UNIVERSITY, "--name", "quick", "--single-admin")
 tokens = (founder.home / "registration_blocks.txt").read_text().splitlines()
 blocks = [output for output in map(claims_of, tokens) if "height" in output]
 assert [block["height"] for block in blocks] == [0, 1, 2], blocks

@@ -69,7 +69,8 @@ assert "64 can be private" in propose("--yes", file=CSV, code=1)
 CSV.write_text("Name,Fee\nAnn,1\nBo,2\n")
 OLD = ("--home", str(FOLDER / "old"))
 jotchain("wallet", "new", "--name", "Olga", *OLD)
-jotchain("network", "create", "--name", "old", "--single-admin", "--template", "none", "--protocol-version", 2, *OLD)
+jotchain("network", "create", "--name", "old", "--single-admin", "--template", "none", "--earlier",
+         "--protocol-version", 2, *OLD)
 assert "To accept that, pass --key rooms.name." in propose(*OLD, "--yes", file=CSV, code=2)
 
 node = create_network("tools", 1, template="none")[0].start("--alone", "--log-level", "trace")

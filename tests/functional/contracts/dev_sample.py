@@ -1,4 +1,4 @@
-"""`jotchain dev --sample` begins with a small university, and the exports of docs/IMPORT.md work with it."""
+"""`jotchain dev --sample` begins with a small faculty, and the exports of docs/IMPORT.md work with it."""
 import os
 import re
 
@@ -16,9 +16,8 @@ def export(*arguments):
 
 
 students = export("students")
-assert len({student["name"] for student in students}) == 480 and all(student["born"] for student in students)
-assert len({student["department"] for student in students}) == 8
-assert [len(export(name)) for name in ("courses", "enrolments", "grades")] == [40, 1440, 864]
+assert len({student["name"] for student in students}) == 40 and all(student["born"] for student in students)
+assert [len(export(name)) for name in ("courses", "results")] == [8, 127]
 assert "closed" not in export("proposals")[0]
 for command in re.findall(r"\| `jotchain export (.*)` \|", (TESTS.parent / "docs/IMPORT.md").read_text()):
     assert export(*command.split()) or " -o " in command or " --at " in command, command
@@ -28,9 +27,9 @@ tokens = Sheet(HOME, "tokens", "generate_nft", *PASSPHRASE)
 export("nfts", "-o", tokens.file)
 tokens.expect(unchanged=1)
 # For a few rows, the import does not read the whole collection.
-enrolments = Sheet(HOME, "enrolments", "enrol_student", *PASSPHRASE)
-export("enrolments", "--where", "student=S1001", "-o", enrolments.file)
-enrolments.expect(unchanged=3)
-assert "needs the role admin or registrar" in enrolments.run("--wallet", "bob", code=1).stderr
+courses = Sheet(HOME, "courses", "create_course", *PASSPHRASE)
+export("courses", "--where", "id=CS101", "-o", courses.file)
+courses.expect(unchanged=1)
+assert "needs the role registrar" in courses.run("--wallet", "bob", code=1).stderr
 dev.terminate()
 assert dev.wait() == 0

@@ -4,7 +4,7 @@ import subprocess
 import urllib.error
 import urllib.request
 
-from harness import ENV, FOLDER, JOTCHAIN, TESTS, Node, claims_of, jotchain, wait_for
+from harness import ENV, FOLDER, JOTCHAIN, TESTS, UNIVERSITY, Node, claims_of, jotchain, wait_for
 from previews import request_design, request_preview
 from signin import Wallet
 
@@ -24,20 +24,20 @@ def list_first_actions(node: Node) -> list[dict]:
     return [action for line in lines for action in claims_of(line).get("actions", [])]
 
 
-# Without the option, a network gets the functions of contracts/*.jot, and its founder reads their private values.
-default, output = create("default")
-assert "we recommend the template faculty" in output
+# The migration from format 0 gets the functions of contracts/*.jot, and its founder reads their private values.
+default = create("university", *UNIVERSITY)[0]
 *functions, roles = list_first_actions(default)
 assert [claims_of(action["token"]) | {"iat": 0} for action in functions] == [
     payload | {"iat": 0} for source in sorted(CONTRACTS.glob("*.jot"))
     for payload in json.loads(jotchain("contract", "build", source, "--json"))]
 assert roles["give"] == ["reads_certificates", "reads_grades", "reads_students"]
-assert [action["action"] for action in list_first_actions(create("empty", "--template", "none")[0])] == ["set_roles"]
-old, output = create("old", "--template", "calibration", "--protocol-version", 1, code=2)
+empty = create("empty", "--template", "none", "--open")[0]
+assert [action["action"] for action in list_first_actions(empty)] == ["set_roles"]
+old, output = create("old", "--template", "calibration", "--earlier", "--protocol-version", 1, code=2)
 assert "needs protocol version 2" in output and not (old.home / "registration_blocks.txt").exists()
 
 # A network of version 2 gets the earlier template, and takes every source without the newer declarations.
-second = create("second", "--template", "calibration", "--protocol-version", 2)[0].start("--alone")
+second = create("second", "--template", "calibration", "--earlier", "--protocol-version", 2)[0].start("--alone")
 PLAIN = "contract plain version 1; collection notes { key id: int; body: private int; create, delete by admin; }"
 (FOLDER / "plain.jot").write_text(PLAIN)
 (FOLDER / "kept.jot").write_text(PLAIN.replace("notes {", "notes keep history { erase by admin;"))

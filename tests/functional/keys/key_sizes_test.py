@@ -60,7 +60,8 @@ def test_a_new_network_accepts_3072_bits_and_a_smaller_key_gets_a_warning() -> N
 def test_4096_bits_need_a_higher_limit_and_work_with_all_templates() -> None:
     node = Setup("office", "--no-open", "--set", "key_bits_max=4096")
     node.kill()
-    assert "--set key_bits_max=4096" in node.cli("network", "create", "--name", "x", "--single-admin", code=1)
+    assert "--set key_bits_max=4096" in node.cli("network", "create", "--name", "x", "--single-admin",
+                                                 "--template", "none", code=1)
     assert TEMPLATES
     for template in TEMPLATES:
         Node(template).with_wallet_of(node).create_network(template=template, key_bits=4096)

@@ -75,7 +75,7 @@ def test_commands_sign_but_changes_of_keys_ask() -> None:
     assert_asks(office, "wallet", "export", FOLDER / "key.pem", "--unencrypted")
     assert_asks(office, "wallet", "passwd")
     assert_asks(office, "wallet", "unlock")
-    assert_asks(new, "network", "create", "--name", "other", "--single-admin")
+    assert_asks(new, "network", "create", "--name", "other", "--template", "none", "--single-admin")
     office.cli("backup", FOLDER / "backup")
     office.cli("submit", set_key)  # with the passphrase
 

@@ -5,7 +5,7 @@ import pathlib
 import signal
 import sys
 
-from harness import ENV, FOLDER, JOTCHAIN, Node, is_running, jotchain, preloading, wait_for
+from harness import ENV, FOLDER, JOTCHAIN, UNIVERSITY, Node, is_running, jotchain, preloading, wait_for
 from keyfiles import decode, decrypt, find_recovery_code, write_line
 
 if any(name in pathlib.Path(JOTCHAIN).read_bytes() for name in (b"__asan_init", b"__tsan_init")):
@@ -38,7 +38,7 @@ def check_memory(command, *codes):
 for command in (("wallet", "new"),
                 ("wallet", "export", FOLDER / "key.pem", "--new-passphrase-file", FILE),
                 ("wallet", "import", FOLDER / "key.pem", "--key-passphrase-file", FILE, "--wallet", "copy"),
-                ("network", "create", "--name", "wiped", "--single-admin", "--difficulty", "256")):
+                ("network", "create", *UNIVERSITY, "--name", "wiped", "--single-admin", "--difficulty", "256")):
     node.cli(*command, "--passphrase-file", FILE)
     check_memory(command)
 

@@ -24,8 +24,8 @@ OPEN = {"/", "/app/main.css", "/app/pages.css", "/app/{script}", "/docs", "/docs
 alice, bob, carol = Wallet("alice"), Wallet("bob"), Wallet("carol")
 founder, = create_network("closed", 1, *alice.registration("registrar"), *bob.registration("registrar"), closed=True)
 assert len((founder.home / "registration_blocks.txt").read_text().splitlines()) == 1
-assert "protocol version 2" in jotchain("network", "create", "--name", "old", "--closed", "--protocol-version", 1,
-                                        "--single-admin", "--home", FOLDER / "old", code=2)
+assert "protocol version 2" in jotchain("network", "create", "--name", "old", "--earlier", "--protocol-version", 1,
+                                        "--template", "none", "--single-admin", "--home", FOLDER / "old", code=2)
 founder.start("--alone")
 sent = json.loads(founder.cli("submit", "--json", course(1).replace("Ledgers", MARKER)))
 export = bytes.fromhex(json.loads(founder.cli("block", "export", 0, sent["height"], "--json"))["id"])

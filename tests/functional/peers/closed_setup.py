@@ -1,4 +1,4 @@
-"""`jotchain setup` creates a closed network if its page says so.  `join --detach` of a wallet that is not admitted
+"""`jotchain setup` creates a closed network.  `join --detach` of a wallet that is not admitted
 prints the code and returns, and the node starts by itself after the admission."""
 import atexit
 import json
@@ -27,10 +27,9 @@ def ask_setup(body: dict | None = None) -> dict:
         return json.load(error)
 
 
-assert ask_setup()["may_close"] is True
-choices = {"name": "registry", "token": Wallet("alice").wallet_token()}
+choices = {"name": "registry", "template": "faculty", "token": Wallet("alice").wallet_token()}
 assert "true or false" in ask_setup(choices | {"closed": "yes"})["detail"]
-assert "link" in ask_setup(choices | {"closed": True})
+assert "link" in ask_setup(choices)
 assert founder.wait_until_ready().get("/v1/network")["closed"]
 
 newcomer.cli("wallet", "import", TESTS / "keys/bob.pem")

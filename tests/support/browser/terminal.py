@@ -8,7 +8,7 @@ import uuid
 from urllib.error import HTTPError
 from urllib.request import Request, urlopen
 
-from harness import ENV, FOLDER, JOTCHAIN, Node, wait_for
+from harness import ENV, FOLDER, JOTCHAIN, Node, name_sheet, wait_for
 
 
 class Login:
@@ -40,7 +40,8 @@ class Setup(Node):
         self.log = open(FOLDER / f"setup-{uuid.uuid4()}.log", "w")
         self.process = subprocess.Popen(
             [JOTCHAIN, "setup", "--home", self.home, "--port", "-1", *network,
-             "--api-rate", "0", "--json", *arguments], env=env, stdout=self.log, stderr=self.log)
+             "--api-rate", "0", "--json", *arguments, *name_sheet(["setup", *arguments])],
+            env=env, stdout=self.log, stderr=self.log)
         link = wait_for("the link", lambda: self.event("setup"))["link"]
         self.api, self.address = re.fullmatch(r"(.*)/(#.*)", link).groups()
 

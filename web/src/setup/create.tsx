@@ -100,12 +100,11 @@ function describePlan(plan: Plan, offer: Offer, onBack: () => void): ConfirmProp
 
 /** An office usually brings its own register, so that choice comes first. */
 export function CreateNetwork(offer: Offer): JSX.Element {
-  const hasVersion2 = offer.may_close;
   const templates = offer.templates.toSorted(
     (a, b) => Number(b.name === "none") - Number(a.name === "none"),
   );
   const [template, setTemplate] = useState(templates[0]);
-  const hasOrganisation = template.needs_organisation || (offer.public && hasVersion2);
+  const hasOrganisation = template.needs_organisation || offer.public;
   const [person, setPerson] = useState<Person>();
   const [plan, setPlan] = useState<Plan>();
   async function submit(data: FormData): Promise<void> {
@@ -128,7 +127,7 @@ export function CreateNetwork(offer: Offer): JSX.Element {
               <Input name="network" label={t.setup.name} hint={t.account.nameHint} error={error} />
               <TemplateField templates={templates} chosen={template} choose={setTemplate} />
               {hasOrganisation && <OrganisationFields error={error} />}
-              {hasVersion2 && <AccessField />}
+              <AccessField />
               {!person && <PersonFields error={error} />}
             </>
           )}

@@ -39,7 +39,6 @@ export type Joining = {
 export type Offer = {
   /** The node will have the origin of this page. */
   public: boolean;
-  may_close: boolean;
   key_bits_max: number;
   /** The first one is the default. */
   templates: Template[];

@@ -3,6 +3,8 @@
 #include <optional>
 #include <string>
 
+#include <optional>
+
 #include "backup/backup_key.hpp"
 #include "backup/scheduled.hpp"
 #include "cli/common_options.hpp"
@@ -39,10 +41,18 @@ void set_new_place(const BackupsSetOptions& options) {
     place.domain = backup::read_place(home).value_or(backup::Place{}).domain;
     const jose::Secret code{read_code_of_node(options)};
     backup::ask_for_login(place);
-    RecoverySheet sheet{options.sheet, home + "/wallet.jwe", &place, code.bytes};
+    std::optional<RecoverySheet> sheet;
+    if (options.sheet.none || can_show_sheet(options.sheet))
+        sheet.emplace(options.sheet, home + "/wallet.jwe", &place, code.bytes);
     backup::set_place(home, place, code.bytes);
-    print_error("The code stays the same, but the sheet now names the place. Print it again.");
-    sheet.print();
+    if (sheet) {
+        print_error("The code stays the same, but the sheet now names the place. Print it again.");
+        sheet->print();
+    } else {
+        print_error(
+            "The code of your recovery sheet stays the same. Attach these lines to it:\n\n" +
+            backup::describe_restore(place));
+    }
     if (options.common.json) return;
     print(store::is_service_home(home)
               ? "Start the daily backups with: systemctl enable --now jotchain-backup.timer"

@@ -89,10 +89,10 @@ void upgrade_contracts(const cli::CommonOptions& common) {
     const auto& node = common.node();
     if (upgrade_registers(common)) return;
     // In another network, functions with the same names are not ours.
-    for (const auto& name : templates::find_built_in(templates::kDefaultName)->recognised_by)
+    for (const auto& name : templates::find_built_in(templates::kUniversityName)->recognised_by)
         if (!node.find("/v1/state/functions/" + name))
             throw RefusedError{std::string{"This network was not created with the template "} +
-                               templates::kDefaultName +
+                               templates::kUniversityName +
                                ". Change its contracts with `jotchain contract register FILE`."};
     std::map<std::string, std::vector<Json>> contracts;  // by source
     for (const auto& text : contract_payloads()) {

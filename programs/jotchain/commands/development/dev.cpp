@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-#include <iterator>
 #include "cli/command_line.hpp"
 #include "devnet/dev_session.hpp"
 
@@ -20,7 +19,7 @@ void add_dev(cli::CommandLine& line) {
         "always exists. (default: alice, who has the roles that the template needs, and bob)");
     command.add_text("--template NAME|FILE", options.network.template_name,
                      "contracts with which the network begins: " + setup::list_template_names() +
-                         ", or a source file");
+                         ", or a source file (default: faculty, or none if you pass sources)");
     command.add_text(
         "--home DIR", options.network.home,
         "new data directory, which remains (default: a temporary one, which is deleted)");
@@ -30,7 +29,11 @@ void add_dev(cli::CommandLine& line) {
     command.add_number("--api-port PORT", options.network.api_port, {0, 65'535},
                        "port of the HTTP API and the web page (default: any free port)");
     command.add_flag("--json", options.json, "print JSON lines");
-    command.set_action([&options] { devnet::run_dev(options); });
+    command.set_action([&options] {
+        if (auto& name = options.network.template_name; name.empty())
+            name = options.files.empty() ? templates::kFacultyName : "none";
+        devnet::run_dev(options);
+    });
 }
 
 }  // namespace programs

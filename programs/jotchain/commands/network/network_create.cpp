@@ -22,9 +22,14 @@ struct NetworkCreateOptions {
     cli::CommonOptions common;
     setup::NewNetwork network;         // empty `founder`: the name of the wallet, or "founder"
     std::vector<std::string> wallets;  // FILE[=ROLE,…]
-    std::string template_name = templates::kDefaultName;
+    std::string template_name;
     std::string organisation;  // ID[=NAME]
     bool single_admin = false;
+    bool is_open = false;
+    bool is_closed = false;  // changes nothing
+    /// Allows an older protocol version and a retired template.  The migration from format 0 needs
+    /// this, and so do the tests of old blocks.
+    bool is_earlier = false;
 };
 
 /// Reads FILE[=ROLE,…].
@@ -94,6 +99,11 @@ void create_network(NetworkCreateOptions options) {
     const auto& common = options.common;
     setup::refuse_existing_network(common.home);
     auto& network = options.network;
+    if (!options.is_earlier) {
+        setup::require_present_version(network.protocol_version);
+        setup::require_offered(options.template_name);
+    }
+    network.is_closed = !options.is_open;
     auto& wallets = network.wallets;
     for (const auto& wallet : options.wallets) wallets.push_back(wallet_action(wallet));
     if (count_with_role(wallets, "admin") == 0 && !options.single_admin)
@@ -132,19 +142,22 @@ void create_network(NetworkCreateOptions options) {
     const auto tolerance = setup::fault_tolerance(witnesses);
     if (common.json)
         return print_json(
-            Json::object({{"id", id},
+            Json::object({{"closed", network.is_closed},
+                          {"id", id},
                           {"malicious_tolerated", static_cast<std::int64_t>(tolerance.malicious)},
                           {"name", network.name},
                           {"offline_tolerated", static_cast<std::int64_t>(tolerance.offline)},
                           {"torrent", genesis.torrent.hex()},
                           {"witnesses", static_cast<std::int64_t>(witnesses)}}));
-    print(std::string{"Created the "} + (network.is_closed ? "closed " : "") + "network " +
+    print(std::string{"Created the "} + (network.is_closed ? "closed" : "open") + " network " +
           network.name + ". Its id is " + id + ".");
+    print(network.is_closed ? "Only registered wallets can read it."
+                            : "Anyone who has its link or reaches a node can read all but the "
+                              "private values. It can never be closed.");
     print(describe(witnesses, tolerance));
     if (admins == 2)
         print("2 admins: both must approve important changes, so neither can be replaced against "
               "their will. Use 3 admins, so that any 2 can approve.");
-    if (options.template_name == templates::kDefaultName) print(templates::kSuccessorAdvice);
     print_template_advice(network, common.home);
     print("Start the node with: jotchain node --mine --home " + common.home);
 }
@@ -158,7 +171,8 @@ void add_network_create(cli::CommandLine& line) {
          .details = "Your wallet becomes its first admin, miner and witness, and may read private "
                     "values. The command writes the "
                     "first three blocks, which define the network. `jotchain node` starts it.",
-         .example = "jotchain network create --name registry --wallet bob.token=admin,miner"});
+         .example = "jotchain network create --name registry --template faculty "
+                    "--wallet bob.token=admin,miner"});
     auto& options = command.make_options<NetworkCreateOptions>();
     command.add_text("--name NAME", options.network.name, "name of the network").required();
     command.add_list(
@@ -168,12 +182,17 @@ void add_network_create(cli::CommandLine& line) {
     command.add_flag("--single-admin", options.single_admin,
                      "allow a network with only one admin. If the admin's key is lost, nobody can "
                      "register or revoke wallets any more.");
-    command.add_flag("--closed", options.network.is_closed,
-                     "let only registered wallets read the network. This cannot be changed later. "
-                     "Without it, anyone who has the link can read all but the private values.");
+    const auto open = command.add_flag("--open", options.is_open,
+                                       "let anyone who has the link read all but the private "
+                                       "values. This cannot be changed later.");
+    command
+        .add_flag("--closed", options.is_closed,
+                  "let only registered wallets read the network, which is the default")
+        .excludes(open);
+    command.add_flag("--earlier", options.is_earlier, "").hidden();
     command.add_text("--template NAME|FILE", options.template_name,
                      "contracts with which the network begins: " + setup::list_template_names() +
-                         ", or a source file");
+                         ", or a source file (required)");
     command.add_text("--organisation ID[=NAME]", options.organisation,
                      "create this organisation, with your wallet as its manager. A wallet never "
                      "leaves its organisation.");

@@ -22,8 +22,8 @@ void add_network_options(cli::Command& command, setup::NewNetwork& options) {
         "number of blocks after which a segment file ends, if they took as many seconds");
     command.add_number("--protocol-version NUMBER", options.protocol_version,
                        {1, ledger::highest_protocol_version()},
-                       "version of the protocol. Release 0.3.0 has only 1 and 2, and 0.2.0 only "
-                       "1, in which a change needs many seconds to become final.");
+                       "version of the protocol, from " + std::to_string(setup::kOldestNewVersion) +
+                           " on");
     command.add_list("--set NAME=VALUE", options.changes,
                      "set this parameter, whatever the other options say. Repeat the option for "
                      "each parameter.");

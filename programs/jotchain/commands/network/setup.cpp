@@ -36,9 +36,12 @@ bool is_given(const cli::Command& command, std::string_view name) {
 /// Reports a mistake before the page opens, and compiles the template.
 void check_setup_options(SetupOptions& options) {
     check_node_options(options.node);
-    if (!options.template_name.empty())
+    setup::require_present_version(options.network.protocol_version);
+    if (!options.template_name.empty()) {
+        setup::require_offered(options.template_name);
         options.network.contracts =
             setup::NetworkTemplate{options.template_name, options.network.protocol_version};
+    }
     static_cast<void>(setup::params_of(options.network));
 }
 

@@ -153,6 +153,7 @@ class ServerSetup {
         for (const auto& step : plan_.steps) print("- " + step.description);
         print("");
         if (options_.is_dry_run) return print("This was a dry run, so nothing has changed.");
+        if (request_.needs_sheet) require_sheet_choice(page_.sheet);
         confirm();
         ::umask(022);  // the services run as other users
         try {

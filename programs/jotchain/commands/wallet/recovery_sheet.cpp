@@ -39,11 +39,21 @@ void add_sheet_options(cli::Command& command, SheetOptions& options) {
     const auto file = command.add_text(
         "--recovery-sheet FILE", options.file,
         "write the recovery sheet, which replaces a lost passphrase, to this new file (default: "
-        "standard error)");
+        "the terminal)");
     command
         .add_flag("--no-recovery-sheet", options.none,
                   "make no recovery sheet; then nothing replaces a lost passphrase")
         .excludes(file);
+}
+
+bool can_show_sheet(const SheetOptions& options) {
+    return !options.file.empty() || isatty(STDERR_FILENO) != 0;
+}
+
+void require_sheet_choice(const SheetOptions& options) {
+    if (!options.none && !can_show_sheet(options))
+        throw UsageError{"There is no terminal to show the recovery sheet, and a log must not keep "
+                         "its code. Pass --recovery-sheet FILE, or --no-recovery-sheet."};
 }
 
 void refuse_sheet_for_hsm(const SheetOptions& options) {
@@ -77,6 +87,7 @@ RecoverySheet::RecoverySheet(const SheetOptions& options, const fs::path& key_fi
     : options_{options},
       key_file_{key_file},
       code_{code.empty() ? wallet::generate_recovery_code() : wallet::copy_secret(code)} {
+    require_sheet_choice(options_);
     if (is_of_node())
         place_ = place != nullptr
                      ? *place

@@ -12,13 +12,16 @@
 
 namespace programs {
 
-/// Where the recovery sheet goes.  By default, that is stderr: scripts read stdout, and may publish
-/// it, because it has only the public key.
+/// Where the recovery sheet goes.  By default, that is stderr, which must then be a terminal.
 struct SheetOptions {
     std::string file;
     bool none = false;
 };
 void add_sheet_options(cli::Command& command, SheetOptions& options);
+/// Returns false if a sheet could only go to a log.
+bool can_show_sheet(const SheetOptions& options);
+/// Throws UsageError in that case, unless the user wants no sheet.
+void require_sheet_choice(const SheetOptions& options);
 /// Throws UsageError if the user expects a sheet in a file.
 void refuse_sheet_for_hsm(const SheetOptions& options);
 

@@ -44,15 +44,15 @@ void show_closed_network(const DemoOptions& demo,
     store::create_data_dir(folder);
     DemoPeer member{1, folder};
     member.create_wallet();
-    launch::run({"network", "create", "--closed", "--name", "closed demo", "--single-admin",
-                 "--difficulty", "256", "--home", member.home, "--passphrase-file",
-                 member.home + "/passphrase"});
+    launch::run({"network", "create", "--template", "none", "--name", "closed demo",
+                 "--single-admin", "--difficulty", "256", "--home", member.home,
+                 "--passphrase-file", member.home + "/passphrase"});
     member.start({}, options, {});
     member.process->drain_output();
     client::operator_credential(member.node())
         .post("/v1/exports", base::Json::object({{"from", 0}, {"to", 2}}));
     const auto plain = os::read_file(member.home + "/blocks.txt", kFileBytesMax).value();
-    line(fmt::format("   member   │ runs `network create --closed`, and exports 3 blocks: {}…",
+    line(fmt::format("   member   │ creates a network without --open, and exports 3 blocks: {}…",
                      plain.substr(0, 24)));
 
     const auto stranger = folder + "/stranger";

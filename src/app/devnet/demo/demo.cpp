@@ -167,8 +167,9 @@ class Demo {
              "--founder",
              "peer 1",
              "--single-admin",
+             "--open",
              "--template",
-             templates::kSuccessorName,
+             templates::kFacultyName,
              "--wallet",
              peers_[1].token_file +
                  "=miner,reads_results,reads_students,reads_students_certificates,registrar",
@@ -210,6 +211,7 @@ class Demo {
                 line("   Torrent file created at " + first.home + "/" + text_of(event, "name"));
         });
         line("   " + first.magnet + "\n   This link works only on this machine.");
+        line("   The network is open (--open), so that any BitTorrent client can read its blocks.");
     }
     void join_peers() {
         step("Each peer downloads, decodes and registers");
@@ -540,7 +542,7 @@ class Demo {
     void add_sample() {
         step("Peer 1 imports the records of a small faculty");
         line("   " + import_sample(peers_[0].node(), *peers_[0].signer,
-                                   *templates::find_built_in(templates::kSuccessorName)));
+                                   *templates::find_built_in(templates::kFacultyName)));
     }
 
     void leave_running() {

@@ -71,7 +71,7 @@ void add_listing(const client::Source& source, const lang::CompiledAction& actio
 
 std::vector<std::string> explain_call(const DemoPeer& peer, const std::string& token) {
     const auto call = ledger::parse_tx(token.substr(0, token.find('~'))).value().actions.at(0);
-    const auto registered = peer.get(std::string{"/v1/contracts/"} + templates::kSuccessorName);
+    const auto registered = peer.get(std::string{"/v1/contracts/"} + templates::kFacultyName);
     const auto text = client::text_of(registered, "source");
     const client::Source source{"", text, lang::compile(text).value()};
     const auto name = client::text_of(call, "action");
