@@ -13,7 +13,6 @@ class NodeFile(NamedTuple):
     copying: str
     after_restore: str
     on_full_disk: str
-    first_format: str
     content: str
 
     def fits(self, file: str) -> bool:
@@ -24,7 +23,7 @@ class NodeFile(NamedTuple):
 
 
 NODE_FILES = [NodeFile(*columns) for columns in
-              re.findall(r'^NODE_FILE\("(.*?)",' + r"\s+(\w+)," * 5 + r'\s+"(.*)"\)$', SOURCE.read_text(), re.M)]
+              re.findall(r'^NODE_FILE\("(.*?)",' + r"\s+(\w+)," * 4 + r'\s+"(.*)"\)$', SOURCE.read_text(), re.M)]
 
 
 def find_row(file: str) -> NodeFile | None:

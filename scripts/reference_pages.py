@@ -108,12 +108,11 @@ def write_errors() -> str:
 
 
 def write_behaviour() -> str:
-    table = ("| file | content | secret | backup | restore | full disk | first format |\n"
-             "|---|---|---|---|---|---|---|\n")
+    table = "| file | content | secret | backup | restore | full disk |\n|---|---|---|---|---|---|\n"
     for row in NODE_FILES:
         rules = (word.replace("_", " ") for word in (row.copying, row.after_restore, row.on_full_disk))
         cells = (", ".join(f"`{name}`" for name in row.names.split()), row.content,
-                 {"secret": "yes", "plain": "no"}[row.secrecy], *rules, row.first_format.lstrip("0"))
+                 {"secret": "yes", "plain": "no"}[row.secrecy], *rules)
         table += f"| {' | '.join(cells)} |\n"
     before, rest = (DOCS / "BEHAVIOUR.md").read_text().split(FILES_MARK)
     return f"{before}{FILES_MARK}\n\n{table}\n" + rest.split("\n\n", 2)[2]

@@ -1,4 +1,4 @@
-"""Runs a node whose output is a terminal."""
+"""Runs a node or a command at a terminal."""
 import atexit
 import contextlib
 import os
@@ -38,3 +38,20 @@ class NodeTerminal:
     def wait_for_text(self, text: str) -> None:
         wait_for(f"{text} in {self.log.name}", lambda: text in self.text() or self.process.poll() is not None)
         assert text in self.text(), self.text()
+
+
+def answer_prompts(command: list[str], env: dict[str, str], answers: dict[str, str]) -> str:
+    """Runs a command at a terminal, types the answer to each prompt, and returns all that it has shown."""
+    screen, device = pty.openpty()
+    process = subprocess.Popen(["setsid", "--ctty", "--wait", *command], env=env, stdin=device, stdout=device,
+                               stderr=device)
+    os.close(device)
+    shown, waiting = "", dict(answers)
+    with contextlib.suppress(OSError):  # EIO when the command has ended
+        while output := os.read(screen, 65_536):
+            shown += output.decode()
+            for prompt in [prompt for prompt in waiting if shown.endswith(prompt)]:
+                os.write(screen, f"{waiting.pop(prompt)}\n".encode())
+    os.close(screen)
+    assert process.wait() == 0 and not waiting, shown
+    return shown.replace("\r\n", "\n")

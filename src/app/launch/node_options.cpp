@@ -8,6 +8,7 @@
 #include <limits>
 
 #include "api/access/credentials.hpp"
+#include "backup/encryption/folder_key.hpp"
 #include "cli/command_line.hpp"
 #include "cli/common_options.hpp"
 #include "cli/settings.hpp"
@@ -94,13 +95,13 @@ void check_tls_size(const std::string& path) {
     if (std::filesystem::is_character_file(path)) (void)read_bytes(path, text::kTlsFileLimit);
 }
 
+}  // namespace
+
 bool has_closed_network(const std::string& home) {
     std::string first_line;
     std::getline(std::ifstream{home + '/' + store::kGenesisFile}, first_line);
     return node::begins_closed_network(first_line);
 }
-
-}  // namespace
 
 // This function is the table of settings.  The configuration file, the environment variables, the
 // example file, the man page and the completions follow from it.  After a change, run
@@ -407,6 +408,7 @@ NodeKeys open_keys(NodeOptions& options) {
     const bool signs = settings.mine || settings.vote;
     if (!signs && !settings.member) return {};
     auto keys = open_node_keys(common, options.previous_passphrase_file, signs, options.passphrase);
+    backup::update_folder_key(common.home, std::exchange(keys.passphrase, nullptr));
     settings.data_keys = std::move(keys.data_keys);
     if (!settings.vote_without_history)
         settings.vote_without_history = is_unused_key(common.home, keys.signer->key().id());

@@ -45,4 +45,7 @@ void check_node_options(NodeOptions& options);
 /// Opens the wallet if the node needs it.
 client::NodeKeys open_keys(NodeOptions& options);
 
+/// Returns false if the data directory has no network yet.
+bool has_closed_network(const std::string& home);
+
 }  // namespace launch

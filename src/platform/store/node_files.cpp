@@ -14,8 +14,8 @@ namespace store {
 namespace {
 
 // Tests check that only the owner can read a secret file.
-#define NODE_FILE(names, secrecy, copying, restore, full, format, content) \
-    NodeFile{names, Copying::copying, AfterRestore::restore, OnFullDisk::full, format},
+#define NODE_FILE(names, secrecy, copying, restore, full, content) \
+    NodeFile{names, Copying::copying, AfterRestore::restore, OnFullDisk::full},
 constexpr std::array kNodeFiles{
 #include "store/node_files.def"
 };

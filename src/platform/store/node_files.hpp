@@ -44,7 +44,6 @@ struct NodeFile {
     Copying copying;
     AfterRestore after_restore;
     OnFullDisk on_full_disk;
-    std::int64_t first_format;  // of the backups that can have it
 
     [[nodiscard]] std::vector<std::string> list_names() const;
     /// Returns true if an increment replaces or deletes the whole file.

@@ -44,8 +44,9 @@ void note_backup_of_data_keys(const std::string& home, base::Time begun) {
     }
 }
 
-BackupResult back_up(const std::string& home, const std::string& folder, bool with_segments,
-                     bool with_files) {
+WrittenFolder back_up(const WalletLocation& location, const std::string& folder, bool with_segments,
+                      bool with_files) {
+    const auto& home = location.home;
     require_keys_or_network(home);
     store::check_data_format(home);  // a newer program may have files that this one would leave out
     const auto with_slash = [](const std::string& path) {
@@ -55,6 +56,7 @@ BackupResult back_up(const std::string& home, const std::string& folder, bool wi
         throw UsageError{folder + " is inside the data directory, so it would be lost with "
                                   "it. Choose a directory on another disk."};
     require_empty_folder(folder, {}, "Choose a new directory for each backup.");
+    const auto key = request_folder_key(location);
     // A backup counts for the values of earlier seconds, and a script can have just added one.
     if (std::filesystem::exists(home + '/' + kDataKeysFile))
         for (const auto called = now(); now() == called;)
@@ -64,12 +66,18 @@ BackupResult back_up(const std::string& home, const std::string& folder, bool wi
     contents.has_segments = with_segments;
     contents.has_files = with_files;
     OutputFolder output{folder};
-    auto result = write_backup(home, output, contents);
-    if (result.manifest.contains(kDataKeysFile)) {
-        note_backup_of_data_keys(home, begun);
-        note_made_backup(home, result.manifest);
+    WrittenFolder written;
+    if (key) {
+        written = write_sealed_folder(home, output, contents, *key);
+    } else {
+        written.result = write_backup(home, output, contents);
+        written.outer = written.result.manifest;
     }
-    return result;
+    if (written.outer.contains(kDataKeysFile)) {
+        note_backup_of_data_keys(home, begun);
+        note_made_backup(home, written.outer);
+    }
+    return written;
 }
 
 }  // namespace backup

@@ -48,31 +48,37 @@ std::string name_sheet(std::string_view password) {
     return base::hex(base::sha256(password)).substr(0, 8);
 }
 
-std::optional<BackupKey> read_backup_key(const std::string& home) {
-    const auto json = read_own_json(home, kKeyFile);
+BackupKey derive_backup_key(std::string_view code) {
+    return {derive_password(code), jose::agreement_jwk(jose::Secret{derive_private_key(code)}), {}};
+}
+
+std::optional<BackupKey> parse_backup_key(const Json& json) {
     BackupKey key{base::loose::text_or_empty(json, "password"),
                   base::loose::member_or_null(json, "recipient"), list_earlier_passwords(json)};
-    const auto sheet = base::loose::text_or_empty(json, "sheet");
-    if (sheet.empty() || sheet != hash_own_file(home, kSheetFile) || !is_password(key.password) ||
-        !jose::is_agreement_jwk(key.recipient))
-        return std::nullopt;
+    if (!is_password(key.password) || !jose::is_agreement_jwk(key.recipient)) return std::nullopt;
     return key;
+}
+
+std::optional<BackupKey> read_backup_key(const std::string& home) {
+    const auto json = read_own_json(home, kKeyFile);
+    const auto sheet = base::loose::text_or_empty(json, "sheet");
+    if (sheet.empty() || sheet != hash_own_file(home, kSheetFile)) return std::nullopt;
+    return parse_backup_key(json);
 }
 
 wallet::Replacement make_key_replacement(const std::string& home, std::string_view sheet_text,
                                          std::string_view code) {
     auto old_text = read_own_file(home, kKeyFile).value_or("");
     const auto old = base::parse_json(old_text).value_or(Json{});
-    const auto password = derive_password(code);
+    const auto derived = derive_backup_key(code);
     auto earlier = list_earlier_passwords(old);
     if (auto last = base::loose::text_or_empty(old, "password"); is_password(last))
         earlier.insert(earlier.begin(), std::move(last));
-    std::erase(earlier, password);
-    const auto key =
-        Json::object({{"earlier", Json::Array(earlier.begin(), earlier.end())},
-                      {"password", password},
-                      {"recipient", jose::agreement_jwk(jose::Secret{derive_private_key(code)})},
-                      {"sheet", base::hex(base::sha256(sheet_text))}});
+    std::erase(earlier, derived.password);
+    const auto key = Json::object({{"earlier", Json::Array(earlier.begin(), earlier.end())},
+                                   {"password", derived.password},
+                                   {"recipient", derived.recipient},
+                                   {"sheet", base::hex(base::sha256(sheet_text))}});
     return {kKeyFile, std::move(old_text), base::write_json(key) + '\n'};
 }
 

@@ -20,6 +20,10 @@ struct BackupKey {
     std::vector<std::string> earlier;
 };
 
+BackupKey derive_backup_key(std::string_view code);
+/// Reads the members of a stored key.  Returns nullopt if they are damaged.
+std::optional<BackupKey> parse_backup_key(const base::Json& json);
+
 std::string derive_password(std::string_view code);
 /// The X25519 key that opens downloads.  The caller must wipe it.
 std::string derive_private_key(std::string_view code);
@@ -27,7 +31,7 @@ std::string derive_private_key(std::string_view code);
 std::string name_sheet(std::string_view password);
 
 /// Returns nullopt if the key is missing, is damaged, or belongs to another sheet than the present
-/// one.  That happens if an older release has printed the sheet.
+/// one.
 std::optional<BackupKey> read_backup_key(const std::string& home);
 
 /// Returns the change of the key that belongs to a new recovery file with this text and code.

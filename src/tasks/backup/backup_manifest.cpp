@@ -13,6 +13,7 @@
 #include "os/whole_file.hpp"
 #include "read_log/day_files.hpp"
 #include "store/checked_json.hpp"
+#include "store/file_names.hpp"
 #include "store/node_files.hpp"
 
 namespace backup {
@@ -26,12 +27,6 @@ constexpr std::int64_t kBackupFileBytesMax = std::int64_t{1} << 44;  // so that 
 
 bool is_attached_file(const BackupFile& file) {
     return attachments::file_at(file.name, file.bytes).has_value();
-}
-
-std::int64_t first_format_of(const BackupFile& file) {
-    if (file.name == "format_version" && file.sha256 != base::sha256("1\n")) return 4;
-    const auto* row = store::find_node_file(file.name);
-    return row != nullptr ? row->first_format : 1;
 }
 
 bool may_be_in_backup(std::string_view name) {
@@ -62,6 +57,10 @@ bool BackupManifest::contains(std::string_view name) const {
     return std::ranges::any_of(files, [&](const BackupFile& file) { return file.name == name; });
 }
 
+bool BackupManifest::has_network() const {
+    return seals_network.value_or(contains(store::kGenesisFile));
+}
+
 std::int64_t BackupManifest::total_bytes() const {
     std::int64_t sum = 0;
     for (const auto& file : files) sum += file.bytes;
@@ -80,14 +79,13 @@ std::string write_manifest(const BackupManifest& manifest) {
         files.push_back(Json::object(
             {{"bytes", file.bytes}, {"name", file.name}, {"sha256", base::hex(file.sha256)}}));
     const auto& present = manifest.present;
-    std::int64_t format = present ? 5 : 1;
-    for (const auto& file : manifest.files) format = std::max(format, first_format_of(file));
     auto json = Json::object({{"all_blocks", manifest.has_all_blocks},
                               {"created", manifest.created.seconds},
                               {"files", files},
-                              {"format", format},
+                              {"format", kBackupFormat},
                               {"height", manifest.height.value}});
     if (present) json.set("present", Json::Array(present->begin(), present->end()));
+    if (manifest.seals_network) json.set("network", *manifest.seals_network);
     return store::write_checked_json(json) + '\n';
 }
 
@@ -121,7 +119,7 @@ BackupManifest parse_manifest(std::string_view text, const std::string& name) {
                            ". Install that version to restore the backup."};
     if (format == nullptr || format->integer() == nullptr || *format->integer() < 1 ||
         !base::has_members(*json, {"all_blocks", "created", "files", "format", "height"},
-                           {"present"}))
+                           {"network", "present"}))
         throw damaged;
     const auto* all_blocks = json->find("all_blocks")->boolean();
     const auto* created = json->find("created")->integer();
@@ -131,15 +129,19 @@ BackupManifest parse_manifest(std::string_view text, const std::string& name) {
         throw damaged;
     BackupManifest manifest{{*created}, {*height}, *all_blocks, {}};
     if (json->find("present")) manifest.present = base::loose::list_texts(*json, "present");
+    if (const auto* network = json->find("network"))
+        manifest.seals_network = *network == Json{true};
     std::set<std::string> names;
     for (const auto& entry : *files) {
         auto file = parse_backup_file(entry);
         if (!file || !names.insert(file->name).second) throw damaged;
-        if (!may_be_in_backup(file->name) && !is_attached_file(*file))
+        if (!may_be_in_backup(file->name) && !is_attached_file(*file) &&
+            !(manifest.is_sealed() && file->name == kSealedFile))
             throw RefusedError{name + " lists the file " + base::quote_json(file->name) +
                                ", which does not belong in a backup. Do not trust this backup."};
         manifest.files.push_back(std::move(*file));
     }
+    if (manifest.is_sealed() && !manifest.contains(kSealedFile)) throw damaged;
     return manifest;
 }
 

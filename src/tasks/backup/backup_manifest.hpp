@@ -14,12 +14,13 @@ namespace backup {
 
 // The list of the files in a backup.  docs/BEHAVIOUR.md defines its format.
 
-/// A backup gets the lowest format that has all its files, so that older programs read it if they
-/// can.  store/node_files.def has the first format of each file.
-inline constexpr std::int64_t kBackupFormat = 6;
+/// That of new backups.  A restore reads all earlier formats too.
+inline constexpr std::int64_t kBackupFormat = 7;
 inline constexpr const char* kManifestFile = "manifest.json";
 inline constexpr std::size_t kManifestBytesMax = 256 << 20;  // more than a million files
 inline constexpr const char* kChecksumsFile = "SHA256SUMS";
+/// See sealed_folder.hpp.
+inline constexpr const char* kSealedFile = "data.sealed";
 /// The configuration of the machine, and its name in a backup.
 inline constexpr const char* kMachineConfigCopy = "etc/jotchain.toml";
 /// See parts/attempt_lines.hpp.
@@ -43,7 +44,11 @@ struct BackupManifest {
     std::vector<BackupFile> files;
     /// In an increment, which of the files that increments replace the node had, changed or not.
     std::optional<std::vector<std::string>> present = {};
+    /// Only for an encrypted directory: whether its sealed file has a network.
+    std::optional<bool> seals_network = {};
 
+    [[nodiscard]] bool is_sealed() const { return seals_network.has_value(); }
+    [[nodiscard]] bool has_network() const;
     [[nodiscard]] bool contains(std::string_view name) const;
     [[nodiscard]] std::int64_t total_bytes() const;
 };

@@ -27,8 +27,9 @@ class Backup : public testing::Test {
   protected:
     Backup() {
         write_text(home_ / "wallet.jwe", "key");
+        write_text(home_ / kPrivateRegisterFile, "Ada");  // so the backup is not encrypted
         write_text(home_ / "votes.json", "old votes");
-        back_up(home_.path(), backup_.path(), true);
+        back_up({.home = home_.path()}, backup_.path(), true);
     }
     void restore() const {
         restore_files(backup_.path(), read_manifest(backup_.path()), target_.path(), true);
@@ -55,12 +56,12 @@ TEST_F(Backup, overwrites_neither_a_data_directory_nor_another_backup) {
     write_text(target_ / "wallet.jwe", "newer key");
     EXPECT_THROW(restore(), UsageError);
     EXPECT_EQ(read_text(target_ / "wallet.jwe"), "newer key");
-    EXPECT_THROW(back_up(target_.path(), backup_.path(), true), UsageError);
+    EXPECT_THROW(back_up({.home = target_.path()}, backup_.path(), true), UsageError);
     EXPECT_EQ(read_text(backup_ / "wallet.jwe"), "key");
 }
 
 TEST_F(Backup, is_not_written_into_the_data_directory) {
-    EXPECT_THAT([&] { back_up(home_.path(), home_ / "copy", true); },
+    EXPECT_THAT([&] { back_up({.home = home_.path()}, home_ / "copy", true); },
                 ThrowsMessage<UsageError>(HasSubstr("inside the data directory")));
 }
 

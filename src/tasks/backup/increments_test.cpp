@@ -45,7 +45,7 @@ TEST_F(ContinuedBackup, sends_only_the_new_lines_of_the_log_of_reads) {
     mine_transaction();
     send();
     // A daily backup overlaps the increments that the node sends meanwhile.
-    EXPECT_TRUE(write_manifest(write_daily().manifest).contains(R"("format":4)"));
+    EXPECT_TRUE(write_daily().manifest.contains(first));
     os::write_file(home_ / first, "early read\nhalf a line\n", 0600);
     os::write_file(home_ / second, "next day\n", 0600);
     restart();

@@ -11,6 +11,7 @@
 namespace backup {
 
 inline constexpr const char* kKeyFile = "backup.key";
+inline constexpr const char* kFolderKeyFile = "backup.folder_key";
 inline constexpr const char* kPlaceFile = "backup.place";
 inline constexpr const char* kRunFile = "backup.run";
 /// It exists from when a check finds damage at the place until all data there passes one.

@@ -55,7 +55,7 @@ bool is_corrupt(const std::string& home, const Place& place) {
 
 bool note_last_backup(const std::string& home, const BackupManifest& manifest) {
     const bool has_data_keys = manifest.contains(client::kDataKeysFile);
-    if (!manifest.contains(store::kGenesisFile) ||
+    if (!manifest.has_network() ||
         (!has_data_keys && std::filesystem::exists(home + '/' + client::kDataKeysFile)))
         return false;
     // A time in the future is from a wrong clock.
@@ -139,7 +139,7 @@ void note_made_backup(const std::string& home, const BackupManifest& manifest) t
 
 bool confirm_copied_backup(const std::string& home, const BackupManifest& manifest) {
     const client::ActingAsOwner owner{home};
-    if (!manifest.contains(store::kGenesisFile))
+    if (!manifest.has_network())
         throw client::RefusedError{"This backup has no network. Make a new one."};
     for (const char* name : {"wallet.jwe", client::kDataKeysFile, kSheetFile})
         if (find_listed_hash(manifest, name) != hash_own_file(owner.home(), name))

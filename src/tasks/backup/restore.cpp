@@ -35,7 +35,7 @@ constexpr const char* kRestoreFolder = "restore.new";
 
 /// Copies a file of the backup.  It checks the copy, because the original can change meanwhile.
 void restore_file(const std::string& folder, const BackupFile& listed, Output& output,
-                  const char* consequence = ". Nothing was restored. Use another backup.") {
+                  const char* consequence) {
     const auto path = fs::path{folder} / listed.name;
     const auto refuse = [&](const char* problem) {
         return RefusedError{path.string() + problem + consequence};
@@ -90,7 +90,7 @@ void RestoredHome::complete(const BackupManifest& manifest, bool has_node_wallet
     // The height 0 makes the first start look for a gap, and wait for the blocks in it.
     if (!manifest.has_all_blocks && !manifest.contains("missing_blocks"))
         output_.write_text("missing_blocks", "0 segments/" + base::segment_name(0) + '\n');
-    if (manifest.contains(store::kGenesisFile))
+    if (manifest.has_network())
         output_.write_text(store::kLastBackupFile,
                            base::write_json(describe_last_backup(manifest)) + '\n');
     unpack_attempt_lines(output_.folder());
@@ -106,21 +106,26 @@ void RestoredHome::complete(const BackupManifest& manifest, bool has_node_wallet
     store::give_files_to_owner(home_);
 }
 
-void check_files(const std::string& folder, const BackupManifest& manifest) {
+void check_files(const std::string& folder, const BackupManifest& manifest,
+                 const char* consequence) {
     StreamOutput nowhere{[](std::string_view) {}};
-    for (const auto& file : manifest.files)
-        restore_file(folder, file, nowhere, ", so this backup does not count. Make a new one.");
+    for (const auto& file : manifest.files) restore_file(folder, file, nowhere, consequence);
 }
 
-void restore_files(const std::string& folder, const BackupManifest& manifest,
-                   const std::string& home, bool has_node_wallet) {
-    RestoredHome restored{home};
+void require_space(const std::string& home, const BackupManifest& manifest) {
     if (const auto free = fs::space(home).available;
         free < static_cast<std::uintmax_t>(manifest.total_bytes()))
         throw RefusedError{"The backup has " + std::to_string(manifest.total_bytes() >> 20) +
                            " MiB, but " + home + " has only " + std::to_string(free >> 20) +
                            " MiB of free space."};
-    for (const auto& file : manifest.files) restore_file(folder, file, restored.output());
+}
+
+void restore_files(const std::string& folder, const BackupManifest& manifest,
+                   const std::string& home, bool has_node_wallet) {
+    RestoredHome restored{home};
+    require_space(home, manifest);
+    for (const auto& file : manifest.files)
+        restore_file(folder, file, restored.output(), kNothingRestored);
     restored.complete(manifest, has_node_wallet);
 }
 

@@ -27,11 +27,17 @@ class RestoredHome {
     OutputFolder output_;
 };
 
-/// Throws RefusedError if `restore_files` would refuse a file of this backup.
-void check_files(const std::string& folder, const BackupManifest& manifest);
+inline constexpr const char* kNothingRestored = ". Nothing was restored. Use another backup.";
 
-/// Makes the data directory `home` from the backup in `folder`.  Throws RefusedError, and has
-/// restored nothing, if a file is missing or does not match the manifest.
+/// Throws RefusedError, whose text ends with `consequence`, if a file of this backup is missing or
+/// does not match the manifest.
+void check_files(const std::string& folder, const BackupManifest& manifest,
+                 const char* consequence);
+/// Throws RefusedError if the files do not fit into the existing directory.
+void require_space(const std::string& home, const BackupManifest& manifest);
+
+/// Makes the data directory `home` from the unencrypted backup in `folder`.  Throws RefusedError,
+/// and has restored nothing, if a file is missing or does not match the manifest.
 ///
 /// With `has_node_wallet`, the node will look for the earlier votes of its wallet before it votes.
 void restore_files(const std::string& folder, const BackupManifest& manifest,

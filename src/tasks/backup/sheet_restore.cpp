@@ -10,10 +10,10 @@
 #include <utility>
 
 #include "backup/backup_key.hpp"
+#include "backup/encryption/sealed_file.hpp"
 #include "backup/increment_restore.hpp"
 #include "backup/repository.hpp"
 #include "backup/restore.hpp"
-#include "backup/sealed_file.hpp"
 #include "backup/stream.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"

@@ -11,8 +11,8 @@
 
 #include "backup/backup_key.hpp"
 #include "backup/backup_writer.hpp"
+#include "backup/encryption/sealed_file.hpp"
 #include "backup/records.hpp"
-#include "backup/sealed_file.hpp"
 #include "backup/stream.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
@@ -81,7 +81,7 @@ TEST_F(Download, yields_the_files_and_the_passphrase_to_its_sheet) {
     const auto restored = restore(file);
     EXPECT_EQ(restored.passphrase->bytes, "the passphrase");
     EXPECT_EQ(read_own_file(target_.path(), "sign_on.secret"), "client secret");
-    EXPECT_TRUE(write_manifest(restored.manifest).contains(R"("format":3)"));
+    EXPECT_TRUE(write_manifest(restored.manifest).contains(R"("format":7)"));
     EXPECT_FALSE(restored.manifest.contains(kKeyFile));
     EXPECT_EQ(read_backup_key(target_.path()).value().password, derive_password(code_));
     EXPECT_EQ(read_last_backup(target_.path()), restored.manifest.created);

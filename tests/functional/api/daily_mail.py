@@ -141,7 +141,6 @@ def check_the_backup_has_the_addresses() -> None:
     restored.cli("restore", FOLDER / "backup", "--old-node-is-gone")
     assert "ivo@example.org" in (restored.home / "mail.txt").read_text()
     assert (restored.home / "mail.secret").read_text() == PASSWORD
-    assert json.loads((FOLDER / "backup/manifest.json").read_text())["format"] == 4
     assert (node.home / "mail.txt").stat().st_mode & 0o077 == 0
 
 

@@ -47,7 +47,6 @@ def test_a_backup_has_the_decision_of_the_manager(tmp_path) -> None:
         assert call(node, "/v1/rights/acceptances", node.api_key(), refusal | mistake)[0] == status
     node.cli("backup", tmp_path / "backup")
     node.kill(signal.SIGTERM)
-    assert json.loads((tmp_path / "backup/manifest.json").read_text())["format"] == 4
     restored = Node("restored")
     restored.cli("restore", tmp_path / "backup", "--old-node-is-gone")
     assert restored.start("--alone").get("/v1/rights")["acceptances"] == [refusal]

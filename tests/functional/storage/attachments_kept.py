@@ -140,8 +140,8 @@ assert page["@file"] in restored.cli("backup", FOLDER / "incomplete", code=1)
 stored_path(mirror, page).write_bytes(bytes(page["size"]))
 assert "lacks a good copy" in mirror.cli("backup", FOLDER / "damaged", code=1)
 mirror.cli("backup", FOLDER / "small", "--without-files")
-assert json.loads((FOLDER / "small/manifest.json").read_text())["format"] == 4
-assert not (FOLDER / "small/attachments").exists()
+Node("without_files").cli("restore", FOLDER / "small", "--old-node-is-gone")
+assert not (FOLDER / "without_files/attachments").exists()
 
 # Deleting the record erases its private file everywhere, and keeps the public ones.  An unused upload expires.
 office.kill()

@@ -19,7 +19,7 @@ chain = build_final_chain(65)
 node = write_blocks(Node("node"), build_final_chain(25)).start(mine=False, port=-1)
 wait_until_saved(node)
 peer = write_blocks(Node("peer"), chain)
-for name in ("wallet.jwe", "votes.json", "previous_votes.json", "sessions.json", "passphrase"):
+for name in ("clerk.jwe", "votes.json", "previous_votes.json", "sessions.json", "passphrase"):
     (node.home / name).write_text(name)
 # The node is overwriting the second value, and appending the third.
 (node.home / "private.log").write_text(LINE + " " * 70 + LINE[70:] + " " * 80 + "\n" + LINE[:75])
@@ -44,11 +44,21 @@ assert all(line in lines for block in chain.lines[:manifest["height"] + 1] for l
 assert (backup / "private.log").read_text() == LINE
 assert {path.name for path in backup.iterdir()} - {"peers.json"} == {
     "SHA256SUMS", "blocks.log", "format_version", "manifest.json", "private.log", "registration_blocks.txt", "segments",
-    "wallet.jwe"}
+    "clerk.jwe"}
 assert all(path.stat().st_mode & 0o077 == 0 for path in (backup, *backup.rglob("*")))
 subprocess.run(["sha256sum", "--check", "--quiet", "--strict", "SHA256SUMS"], cwd=backup, check=True)
 assert "is not empty" in node.cli("backup", backup, code=2)
 assert "has no wallet and no network" in Node("nothing").cli("backup", FOLDER / "unused", code=2)
+
+assert "is not encrypted" in subprocess.run([JOTCHAIN, "backup", FOLDER / "again", "--home", node.home], env=ENV,
+                                            capture_output=True, text=True, check=True).stderr
+
+# The unencrypted backup of an earlier format has the node's wallet too.
+(backup / "wallet.jwe").write_text("wallet.jwe")
+del manifest["checksum"]
+manifest["format"] = 6
+manifest["files"].append({"name": "wallet.jwe", "bytes": 10, "sha256": hashlib.sha256(b"wallet.jwe").hexdigest()})
+(backup / "manifest.json").write_text(json.dumps(manifest))
 
 RESTORE = ("restore", "--old-node-is-gone")
 assert "never overwrites" in node.cli(*RESTORE, backup, code=2)
@@ -59,7 +69,7 @@ def refuse(message, change=lambda folder: None, **members):
     """Restores a changed copy of the backup.  The manifest gets these members, and needs no checksum."""
     folder = shutil.copytree(backup, FOLDER / "changed")
     if members:
-        changed = {name: value for name, value in (manifest | members).items() if name != "checksum"}
+        changed = manifest | members
         (folder / "manifest.json").write_text(json.dumps(changed))
     change(folder)
     error = jotchain(*RESTORE, folder, "--home", FOLDER / "refused", code=1)
@@ -83,7 +93,7 @@ refuse("is damaged", files=listing("wallet.jwe"))
 refuse("is damaged", files=listing("tls.key", -1))
 refuse("is damaged", files="none")
 refuse("of free space", files=listing("tls.key", 1 << 44))
-refuse("newer version", format=7)
+refuse("newer version", format=8)
 refuse("is not a regular file", lambda folder: os.mkfifo(folder / "tls.key"), files=listing("tls.key"))
 refuse("is not a regular file", lambda folder: replace_by_link(folder / "wallet.jwe"))
 refuse("is not a regular file", lambda folder: replace_by_link(folder / "segments"))

@@ -46,5 +46,5 @@ def test_neither_a_damaged_backup_counts_nor_that_of_a_trial(usual_register):
     restore(node, "monday").cli("backup", "of_trial")
     node.cli("backups", "confirm", "of_trial")
     assert not (node.home / "backup.copied").exists()
-    pathlib.Path("monday/private.log").write_text("")
+    pathlib.Path("monday/data.sealed").write_text("")
     assert "does not match its checksum" in node.cli("backups", "confirm", "monday", code=1)

@@ -17,7 +17,8 @@ struct BackupOptions {
     bool without_files = false;
 };
 
-void print_backup(const BackupOptions& options, const backup::BackupResult& result) {
+void print_backup(const BackupOptions& options, const backup::WrittenFolder& written) {
+    const auto& result = written.result;
     const auto& manifest = result.manifest;
     if (options.common.json) {
         const base::Json::Array damaged(result.damaged_files.begin(), result.damaged_files.end());
@@ -25,6 +26,7 @@ void print_backup(const BackupOptions& options, const backup::BackupResult& resu
             base::Json::object({{"all_blocks", manifest.has_all_blocks},
                                 {"bytes", manifest.total_bytes()},
                                 {"damaged", damaged},
+                                {"encrypted", written.outer.is_sealed()},
                                 {"files", static_cast<std::int64_t>(manifest.files.size())},
                                 {"height", manifest.height.value}}));
     }
@@ -36,17 +38,25 @@ void print_backup(const BackupOptions& options, const backup::BackupResult& resu
           '.');
     if (!manifest.has_all_blocks)
         print("It does not have all older blocks. A restored node needs a peer that has them.");
+    if (written.outer.is_sealed())
+        print(written.outer.contains(backup::kSheetFile)
+                  ? "It is encrypted. The present passphrase opens it, and so does the recovery "
+                    "sheet. Keep them in another place."
+                  : "It is encrypted, and only the present passphrase opens it. Keep that in "
+                    "another place.");
     if (manifest.contains(backup::kRegisterPassphraseFile))
         print("It has the key of this register and its passphrase, so give it to nobody.");
-    else if (manifest.contains("wallet.jwe"))
-        print("Keep the passphrase and the recovery sheet in another place.");
 }
 
 void make_backup(const BackupOptions& options) {
     const auto& home = options.common.home;
-    const auto result =
-        backup::back_up(home, options.folder, !options.without_segments, !options.without_files);
-    print_backup(options, result);
+    const auto written = backup::back_up(options.common, options.folder, !options.without_segments,
+                                         !options.without_files);
+    const auto& result = written.result;
+    print_backup(options, written);
+    if (!written.outer.is_sealed())
+        print_error("warning: The backup is not encrypted, because " + home +
+                    " has no wallet with a passphrase of yours. Protect it like that directory.");
     for (const auto& name : result.damaged_files)
         print_error(
             "error: " + home + '/' + name + " is damaged or missing, so the backup lacks " +
@@ -62,9 +72,11 @@ void add_backup(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "backup",
          .summary = "Copy the keys, the settings, the private values, the blocks and the files.",
-         .details = "The node can run meanwhile. The command needs no passphrase, because keys "
-                    "and private values stay encrypted. `sha256sum -c SHA256SUMS` checks the "
-                    "backup, and `jotchain restore` makes a data directory from it.",
+         .details =
+             "The node can run meanwhile. The backup is encrypted, and the passphrase or the "
+             "recovery sheet of the node's wallet opens it. Writing it needs neither. "
+             "`sha256sum -c SHA256SUMS` checks the backup, and `jotchain restore` makes a "
+             "data directory from it.",
          .example = "jotchain backup /mnt/backups/monday"});
     auto& options = command.make_options<BackupOptions>();
     command.add_text("directory", options.folder, "new or empty directory for the backup")

@@ -21,8 +21,10 @@ struct BackupsConfirmOptions {
 void confirm_backups(const BackupsConfirmOptions& options) {
     const auto manifest = backup::read_manifest(options.folder);
     // A script can have moved the files away, and kept the manifest.
-    if (std::filesystem::exists(options.folder + '/' + store::kGenesisFile))
-        backup::check_files(options.folder, manifest);
+    if (std::filesystem::exists(options.folder + '/' +
+                                (manifest.is_sealed() ? backup::kSealedFile : store::kGenesisFile)))
+        backup::check_files(options.folder, manifest,
+                            ", so this backup does not count. Make a new one.");
     if (!backup::confirm_copied_backup(options.common.home, manifest))
         print_error("warning: This data directory has no record of having made this backup. So it "
                     "does not count as the second copy of any private value. Make a new one.");

@@ -89,8 +89,8 @@ void add_backups_set(cli::CommandLine& line) {
          .summary = "Choose the place to which restic takes the backups.",
          .details = "The command asks for the code of the recovery sheet and for the login at the "
                     "place, and prints the sheet again with the place. Without a place or an "
-                    "option, it only takes the code, which a node needs if an earlier release has "
-                    "printed its sheet.",
+                    "option, it only takes the code, from which the node makes its key for "
+                    "backups.",
          .example = "jotchain backups set sftp:office@backup.example.org:ledger"});
     auto& options = command.make_options<BackupsSetOptions>();
     const auto place =

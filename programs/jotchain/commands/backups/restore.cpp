@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "api/status/backup_status.hpp"
+#include "backup/encryption/sealed_folder.hpp"
 #include "backup/restore.hpp"
 #include "backup/sheet_restore.hpp"
 #include "base/time_text.hpp"
@@ -18,7 +19,6 @@
 #include "programs/jotchain/commands/wallet/recovery_sheet.hpp"
 #include "service_accounts/store.hpp"
 #include "store/config_location.hpp"
-#include "store/file_names.hpp"
 #include "wallet/file.hpp"
 #include "webhooks/webhook_files.hpp"
 
@@ -53,11 +53,8 @@ void ask_whether_old_node_is_gone() {
 void check_restore_options(const RestoreOptions& options, bool needs_code) {
     namespace fs = std::filesystem;
     const auto& file = options.passphrase_file;
-    if (!file.empty() && !needs_code)
-        throw UsageError{"--save-passphrase needs a place or a downloaded file, and " +
-                         options.folder +
-                         " is neither. For a directory of `jotchain backup`, "
-                         "run `jotchain wallet recover` afterwards."};
+    if (!file.empty() && !needs_code && options.code_file.empty())
+        throw UsageError{"--save-passphrase needs the recovery code. Pass --code-file."};
     if (!file.empty() && (fs::exists(fs::symlink_status(file)) ||
                           !fs::is_directory(fs::absolute(file).parent_path())))
         throw UsageError{"--save-passphrase needs a new file in an existing directory."};
@@ -70,12 +67,32 @@ void check_restore_options(const RestoreOptions& options, bool needs_code) {
             "--line needs a destination, because a file or a directory has only one backup."};
 }
 
+void hand_over_passphrase(const RestoreOptions& options, const Passphrase& passphrase) {
+    if (options.passphrase_file.empty())
+        return print_error("If the passphrase is lost, `jotchain wallet recover` sets a new one.");
+    wallet::write_new_file(options.passphrase_file, passphrase->bytes);
+    print_error("Wrote the passphrase to " + options.passphrase_file +
+                ". Start the node with --passphrase-file.");
+}
+
 backup::BackupManifest restore_folder(const RestoreOptions& options) {
-    auto manifest = backup::read_manifest(options.folder);
-    backup::require_empty_home(options.common.home);
+    const auto& folder = options.folder;
+    const auto& home = options.common.home;
+    auto manifest = backup::read_manifest(folder);
+    backup::require_empty_home(home);
     const bool has_wallet = manifest.contains("wallet.jwe");
     if (has_wallet && !options.is_old_node_gone) ask_whether_old_node_is_gone();
-    backup::restore_files(options.folder, manifest, options.common.home, has_wallet);
+    const auto recovered =
+        options.code_file.empty()
+            ? nullptr
+            : backup::recover_passphrase(folder,
+                                         jose::Secret{read_recovery_code(options.code_file)}.bytes);
+    if (manifest.is_sealed())
+        manifest = backup::restore_sealed_folder(
+            folder, manifest, home, recovered ? recovered : given_passphrase(options.common));
+    else
+        backup::restore_files(folder, manifest, home, has_wallet);
+    if (recovered) hand_over_passphrase(options, recovered);
     return manifest;
 }
 
@@ -90,16 +107,12 @@ backup::BackupManifest restore_with_sheet(const RestoreOptions& options) {
     if (restored.was_damaged)
         print_error("warning: It lacks files that were damaged on the node. If no other node has "
                     "them, restore an earlier backup with --day.");
-    if (!restored.passphrase) {
+    backup::update_folder_key(options.common.home, restored.passphrase);
+    if (restored.passphrase)
+        hand_over_passphrase(options, restored.passphrase);
+    else
         print_error("warning: It is older than this sheet. Its wallet needs the passphrase of that "
                     "time, or `jotchain wallet recover` with the sheet of that time.");
-    } else if (options.passphrase_file.empty()) {
-        print_error("If the passphrase is lost, `jotchain wallet recover` sets a new one.");
-    } else {
-        wallet::write_new_file(options.passphrase_file, restored.passphrase->bytes);
-        print_error("Wrote the passphrase to " + options.passphrase_file +
-                    ". Start the node with --passphrase-file.");
-    }
     if (!restored.place.location.empty())
         print_error(api::describe_backup_problem(api::BackupProblem::not_sending));
     return restored.manifest;
@@ -136,7 +149,7 @@ void restore_backup(const RestoreOptions& options) {
               "`jotchain webhook confirm NAME` for each one that should send again.");
     if (manifest.contains(mail::kSubscribersFile))
         print("The daily mail is paused. When the node runs, `jotchain mail confirm` resumes it.");
-    if (!manifest.contains(store::kGenesisFile))
+    if (!manifest.has_network())
         return print("The backup has no network. Join one with `jotchain join`.");
     print("Start the node as usual, while the other nodes are reachable. It rebuilds its state, "
           "and gets the " +
@@ -157,7 +170,8 @@ void add_restore(cli::CommandLine& line) {
          .summary = "Make a data directory from a backup.",
          .details =
              "The data directory must be new or empty. For a place or a file, the command asks for "
-             "the code of the recovery sheet. It checks all checksums. "
+             "the code of the recovery sheet. For a directory, it asks for that code or for the "
+             "passphrase. It checks all checksums. "
              "If the backup has a wallet, it asks whether the old node is gone. At its "
              "first start, the node gets the blocks and votes of all peers that it can "
              "reach. It then votes only above the last vote of its wallet that it has found.",
@@ -179,7 +193,7 @@ void add_restore(cli::CommandLine& line) {
                        "that the command shows");
     command.add_flag("--old-node-is-gone", options.is_old_node_gone,
                      "do not ask: the node of the backup is stopped and can never start again");
-    add_common_options(command, options.common);
+    add_common_options(command, options.common, {.passphrase = true});
     command.set_action([&options] { restore_backup(options); });
 }
 

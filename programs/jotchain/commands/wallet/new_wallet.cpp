@@ -3,6 +3,7 @@
 
 #include <chrono>
 
+#include "backup/encryption/folder_key.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "wallet/key_file.hpp"
@@ -25,6 +26,7 @@ UnlockedKey create_file_wallet(const cli::CommonOptions& common, const SheetOpti
                                 : generate_passphrase_file(generated_file);
     auto signer = wallet::create_key_file(path, passphrase->bytes, bits);
     sheet.save_and_print(passphrase);
+    backup::update_folder_key(common.home, passphrase);
     return {std::move(signer), passphrase};
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "programs/jotchain/commands/wallet/passphrase_change.hpp"
 
+#include "backup/encryption/folder_key.hpp"
 #include "backup/scheduled.hpp"
 #include "cli/common_options.hpp"
 #include "client/errors.hpp"
@@ -92,6 +93,7 @@ void change_passphrase(const PassphraseChangeOptions& options, const std::vector
     sheet.add_replacements(passphrase, replacements);
     wallet::replace_files(first.parent_path(), replacements);
     sheet.print();
+    backup::update_folder_key(first.parent_path(), passphrase);
     if (sheet.has_place()) back_up_for_new_sheet(first.parent_path());
     if (options.common.json) return print_json(base::Json::object({{"changed", changed}}));
     for (const auto& path : changed) print("Changed the passphrase of " + *path.string() + '.');

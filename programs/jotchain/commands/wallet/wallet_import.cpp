@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <system_error>
 
+#include "backup/encryption/folder_key.hpp"
 #include "cli/common_options.hpp"
 #include "client/errors.hpp"
 #include "client/wallets/key_files.hpp"
@@ -82,6 +83,7 @@ void import_wallet(const WalletImportOptions& options) {
     const auto signer = wallet::import_key_file(path, passphrase->bytes, der.bytes);
     if (!signer) throw RefusedError{base::Refusal{signer.fault(), options.file}};
     sheet.save_and_print(passphrase);
+    backup::update_folder_key(common.home, passphrase);
     const auto& key = (*signer)->key();
     if (common.json) return print_json(key_document(key));
     print("Created the wallet " + path + " with the key of " + options.file + ".\nid " +

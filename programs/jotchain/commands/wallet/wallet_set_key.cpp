@@ -3,6 +3,7 @@
 #include <optional>
 #include <utility>
 
+#include "backup/encryption/folder_key.hpp"
 #include "cli/command_line.hpp"
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
@@ -139,6 +140,7 @@ void set_own_key(const WalletSetKeyOptions& options, jose::Signer& signer, const
         change.install(request_network_id(node), jose::parse_jws(token, jose::Typ::wallet)->kid,
                        files);
     if (sheet) sheet->print();
+    if (options.install) backup::update_folder_key(common.home, new_passphrase);
     if (sheet && sheet->has_place())
         print_error("warning: No backup has the new key yet. Run `jotchain backups run`.");
     if (common.json) return;

@@ -45,7 +45,7 @@ TEST_F(ContinuedBackup, restores_each_file_as_its_row_says) {
             << name;
         EXPECT_EQ(store::is_paused(*target_ / name),
                   row->after_restore == store::AfterRestore::paused);
-        EXPECT_EQ(is_backup_name(name), row->first_format > 0) << name;
+        EXPECT_EQ(is_backup_name(name), row->copying != store::Copying::never) << name;
         std::filesystem::remove(home_ / name);
     }
     send();

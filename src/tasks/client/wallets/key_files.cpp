@@ -42,8 +42,12 @@ wallet::Pkcs11Uri parse_hsm_uri(const std::string& text) {
     }
 }
 
-std::shared_ptr<const jose::DataKeys> create_data_keys(const WalletLocation& location,
-                                                       Passphrase passphrase) {
+struct OpenedDataKeys {
+    std::shared_ptr<const jose::DataKeys> keys;
+    Passphrase passphrase;
+};
+
+OpenedDataKeys create_data_keys(const WalletLocation& location, Passphrase passphrase) {
     const auto path = location.home + '/' + kDataKeysFile;
     const auto values = location.home + "/private.log";
     if (fs::exists(values) && !fs::is_empty(values))
@@ -57,7 +61,7 @@ std::shared_ptr<const jose::DataKeys> create_data_keys(const WalletLocation& loc
     const jose::Secret keys{wallet::generate_data_keys()};
     wallet::write_new_file(
         path, wallet::encrypt_keys(keys.bytes, passphrase->bytes, wallet::kJwkSetType));
-    return *wallet::parse_data_keys(keys.bytes);
+    return {*wallet::parse_data_keys(keys.bytes), passphrase};
 }
 
 /// Decrypts private.jwe after the passphrase of the wallet has failed.
@@ -73,9 +77,8 @@ std::unique_ptr<DecryptedFile> decrypt_with_old_passphrase(const std::string& pa
 }
 
 /// `current` is the passphrase of the wallet, or null for an HSM.  `old` may be null.
-std::shared_ptr<const jose::DataKeys> open_data_keys(const WalletLocation& location,
-                                                     const Passphrase& current,
-                                                     const Passphrase& old) {
+OpenedDataKeys open_data_keys(const WalletLocation& location, const Passphrase& current,
+                              const Passphrase& old) {
     const auto path = location.home + '/' + kDataKeysFile;
     if (!fs::exists(path)) return create_data_keys(location, current);
     const auto text = wallet::read_key_file(path);
@@ -93,7 +96,7 @@ std::shared_ptr<const jose::DataKeys> open_data_keys(const WalletLocation& locat
               wallet::encrypt_keys(file->plaintext.bytes, current->bytes, wallet::kJwkSetType)}});
         logging::write_note(path + " now has the passphrase of the wallet.");
     }
-    return *keys;
+    return {*keys, current ? current : file->passphrase};
 }
 
 }  // namespace
@@ -154,8 +157,9 @@ NodeKeys open_node_keys(const WalletLocation& location, const std::string& previ
     // The option may remain in a service file after its file was deleted.
     if (!previous.passphrase && fs::exists(previous_passphrase_file))
         previous.passphrase = read_passphrase(previous_passphrase_file);
-    return {std::move(current.signer), std::move(previous.signer),
-            open_data_keys(location, current.passphrase, previous.passphrase)};
+    auto [keys, passphrase] = open_data_keys(location, current.passphrase, previous.passphrase);
+    return {std::move(current.signer), std::move(previous.signer), std::move(keys),
+            std::move(passphrase)};
 }
 
 }  // namespace client

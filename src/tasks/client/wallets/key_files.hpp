@@ -48,12 +48,12 @@ struct NodeKeys {
     std::unique_ptr<jose::Signer> signer;
     std::unique_ptr<jose::Signer> previous_signer;  // may be null
     std::shared_ptr<const jose::DataKeys> data_keys;
+    Passphrase passphrase = {};  // of private.jwe; a node must not keep it
 };
 
 /// Opens wallet.jwe and private.jwe, and also previous.jwe if the node `votes`.  Creates
 /// private.jwe at the first start.  If this file still has the passphrase of a wallet that was
-/// replaced, it gets that of the new wallet.  No passphrase remains in memory.  `known` may be
-/// null.
+/// replaced, it gets that of the new wallet.  `known` may be null.
 NodeKeys open_node_keys(const WalletLocation& location, const std::string& previous_passphrase_file,
                         bool votes, const Passphrase& known);
 

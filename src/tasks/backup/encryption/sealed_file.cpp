@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "backup/sealed_file.hpp"
+#include "backup/encryption/sealed_file.hpp"
 
 #include <utility>
 
