@@ -53,6 +53,9 @@ async function createAccount(page) {
   await click(page, "Create and show the key");
   await expect(page.getByRole("dialog")).toContainText("Enter the name of the program.");
   await page.getByLabel("Name of the program").fill(SHOP);
+  const roles = page.getByRole("dialog").getByRole("checkbox");
+  await expect(page.getByRole("dialog").getByRole("checkbox", {checked: true})).toHaveCount(0);
+  for (const role of await roles.all()) if (await role.isVisible()) await role.check();
   await takePicture(page, "sharing_new_account");
   await click(page, "Create and show the key");
   return takeKey(page);

@@ -155,7 +155,6 @@ struct Management {
         std::ranges::sort(items, {},
                           [](const Json& item) { return loose::text_or_empty(item, "name"); });
         auto result = Json::object({{"accounts", std::move(items)},
-                                    {"default_roles", Json::Array{}},
                                     {"may_manage", !managed.empty()},
                                     {"roles", Json::Array{}},
                                     {"state", "ready"}});
@@ -167,7 +166,6 @@ struct Management {
             const auto organisation = ledger::find_organisation(state, managed).value();
             result.set("organisation", managed);
             result.set("roles", strings_to_json(list_givable_roles(organisation, state)));
-            result.set("default_roles", strings_to_json(list_default_roles(organisation, state)));
         }
         return api::json_response(result);
     }
@@ -187,9 +185,15 @@ struct Management {
     /// Returns the roles of a new account, or what is wrong with them.
     [[nodiscard]] std::expected<std::vector<std::string>, std::string> choose_roles() const {
         const auto organisation = ledger::find_organisation(state, managed).value();
+        const auto givable = list_givable_roles(organisation, state);
         const Json* chosen = body.find("roles");
-        const auto listed = chosen != nullptr ? loose::list_texts(*chosen)
-                                              : list_default_roles(organisation, state);
+        if (chosen == nullptr && !givable.empty())
+            return std::unexpected{fmt::format(
+                "Name the roles that the program needs, with --role or in `roles`. The "
+                "organisation "
+                "{} can give [{}]. A role reads_TABLE reads the private values of that table.",
+                managed, fmt::join(givable, ", "))};
+        const auto listed = loose::list_texts(body, "roles");
         if (chosen != nullptr && *chosen != Json(strings_to_json(listed)))
             return std::unexpected{"`roles` must be a list of names."};
         const std::set<std::string> roles(listed.begin(), listed.end());
@@ -198,7 +202,6 @@ struct Management {
             return std::unexpected{fmt::format(
                 "The account would have {} roles; the limit is {}. Name those that it needs.",
                 roles.size(), limit.count)};
-        const auto givable = list_givable_roles(organisation, state);
         for (const auto& role : roles) {
             if (ledger::is_network_role(role))
                 return std::unexpected{

@@ -81,8 +81,11 @@ TEST_F(ServiceAccounts, a_key_reads_with_the_roles_and_the_name_of_its_account) 
     EXPECT_EQ(read(shop.key), 403);
 }
 
-TEST_F(ServiceAccounts, a_new_account_has_default_roles_and_waits_for_the_signature_of_a_manager) {
-    const auto made = manager.node.post(kAccountsPath, R"({"name":"Till"})");
+TEST_F(ServiceAccounts, a_new_account_needs_its_roles_and_the_signature_of_a_manager) {
+    EXPECT_THAT(refusal_of(manager, kAccountsPath, R"({"name":"Till"})"),
+                HasSubstr("can give [clerk, officer, reads_people]"));
+    const auto made =
+        manager.node.post(kAccountsPath, R"({"name":"Till","roles":["clerk","reads_people"]})");
     EXPECT_THAT(client::texts_of(made, "roles"), ElementsAre("clerk", "reads_people"));
     EXPECT_THAT(send(text_of(made, "key"), "/v1/status").body, HasSubstr("not in the register"));
     const auto listed = list_of(manager.node.get(kAccountsPath), "accounts").at(1);
@@ -153,8 +156,8 @@ TEST_F(ServiceAccounts, bad_input_is_explained_and_saves_nothing) {
              {R"({"name":"A","roles":"clerk"})", "`roles`"},
              {R"({"name":"A","roles":["admin"]})", "cannot be an admin"},
              {R"({"name":"A","roles":["clerc"]})", "[clerk, officer, reads_people]"},
-             {R"({"name":"A","expires":1})", "`expires`"},
-             {R"({"name":"A","expires":"soon"})", "`expires`"}})
+             {R"({"name":"A","roles":[],"expires":1})", "`expires`"},
+             {R"({"name":"A","roles":[],"expires":"soon"})", "`expires`"}})
         EXPECT_THAT(refusal_of(manager, kAccountsPath, body), HasSubstr(words)) << body;
     EXPECT_THAT(refusal_of(manager, shop_path + "x/keys"), HasSubstr("no service account"));
     EXPECT_THAT(refusal_of(manager, shop_path + "/keys/x/revoke"), HasSubstr("no API key"));

@@ -2,7 +2,6 @@
 # Threat: stolen-api-key, account-oversteps
 import json
 import pathlib
-import shlex
 import signal
 import subprocess
 import urllib.request
@@ -33,7 +32,11 @@ def test_one_command_gives_a_key_and_a_request_that_works(club: Node) -> None:
     done = subprocess.run([JOTCHAIN, "service-account", "create", "Report", "--role", "reads_members", "--expires",
                            "2030-01-31", "--home", club.home], env=ENV, capture_output=True, text=True, check=True)
     key = done.stdout.strip()
-    assert "members" in subprocess.check_output([*shlex.split(done.stderr.splitlines()[-1]), "-fsS"], text=True)
+    assert key not in done.stderr
+    assert "members" in subprocess.check_output(["sh", "-c", f"{done.stderr.splitlines()[-1]} -fsS"], text=True,
+                                                env=ENV | {"KEY": key})
+    assert "[clerk, officer, reads_members, reads_payments" in club.cli("service-account", "create", "All", code=1)
+    assert "All" not in club.cli("service-account", "list")
     assert call(club, MEMBER, key)[0] == 200
     assert call(club, "/v1/private/payments", key)[0] == 403
     assert "expires: 2030-01-31 23:59 UTC  last used: 2025-" in club.cli("service-account", "list")
@@ -67,8 +70,8 @@ def test_the_node_signs_changes_but_no_sign_off_and_a_statement_says_so(club: No
 
 def test_the_operator_can_only_list_and_revoke(club: Node) -> None:
     manager, operator = Wallet("founder").log_in(club), club.api_key()
-    status, account = call(club, ACCOUNTS, manager, {"name": "Draft"})
-    assert (status, account["roles"]) == (201, ["clerk", "reads_members", "reads_payments"])
+    status, account = call(club, ACCOUNTS, manager, {"name": "Draft", "roles": ["clerk"]})
+    assert (status, account["roles"]) == (201, ["clerk"])
     path = f"{ACCOUNTS}/{account['wallet']}"
     assert "Draft" in [item["name"] for item in club.get(ACCOUNTS)["accounts"]]
     assert call(club, f"{path}/keys/{account['key_id']}/revoke", operator, {})[1]["keys"] == []

@@ -1,4 +1,4 @@
-"""The sizes of keys in new networks, and the steps of KEYS.md that move a network of release 0.5.0 to larger ones."""
+"""The sizes of keys in new networks, and the steps of KEYS.md that move a network from 2,048 bits to larger ones."""
 import json
 import pathlib
 import re
@@ -115,7 +115,7 @@ def test_a_network_of_an_earlier_release_moves_to_3072_bits() -> None:
     request = Wallet("grace").registration_request("Grace", node.network, organisation="club")
     node.cli("admit", call(node, "/v1/join-requests", body=request)[1]["code"])
     old = add_account(node, "Old")
-    waiting = call(node, "/v1/service-accounts", Wallet("founder").log_in(node), {"name": "Waiting"})[1]
+    waiting = call(node, "/v1/service-accounts", Wallet("founder").log_in(node), {"name": "Waiting", "roles": []})[1]
     node.cli("proof", f"members/{CORRECTED}", "-o", "diploma.proof")
     small = list_small_keys(node)
 

@@ -62,7 +62,7 @@ with record_increments(office):
     (office.home / "jotchain.toml").write_text("api_rate = 0\n")
     office.cli("webhook", "add", "erp", receiver.url, "--collection", "hints")
     request(office, "/v1/join-requests", None, Wallet("frank").wallet_token(aud=office.network))
-    keys = add_account_with_revoked_key(office)
+    keys = add_account_with_revoked_key(office, ["clerk", "reads_hints"])
     assert list_key_sizes(office)["Shop (API)"] == 3072
     status, answer = add_once(office, keys["valid"], "order-1", "hints", ORDER)
     assert status == 201, answer

@@ -82,7 +82,7 @@ export function NewAccountSheet({all}: {all: Accounts}): JSX.Element {
           <input {...control} name="name" maxLength={NAME_BYTES_MAX} autocomplete="off" />
         )}
       </Field>
-      <RoleFields chosen={all.default_roles} offered={all.roles} />
+      <RoleFields chosen={[]} offered={all.roles} />
       <EndField />
     </Sheet>
   );

@@ -27,16 +27,16 @@ void create_service_account(const ServiceAccountCreateOptions& options) {
     auto body = options.expiry.make_body();
     body.set("name", options.name);
     const std::set<std::string> chosen(options.roles.begin(), options.roles.end());
-    if (!chosen.empty()) body.set("roles", base::Json::Array(chosen.begin(), chosen.end()));
+    const base::Json signed_roles = base::Json::Array(chosen.begin(), chosen.end());
+    if (!chosen.empty()) body.set("roles", signed_roles);
     const ManagerLogin manager{options.common};
     const auto created = manager.credential.post(kServiceAccountsPath, body);
     try {
         // The manager signs no other action, and no other roles, whatever the node proposes.
         for (const auto& action : list_of(created, "actions"))
-            manager.submit(
-                base::Json::object({{"action", "staff.add"},
-                                    {"roles", member_of(chosen.empty() ? created : body, "roles")},
-                                    {"token", text_of(action, "token")}}));
+            manager.submit(base::Json::object({{"action", "staff.add"},
+                                               {"roles", signed_roles},
+                                               {"token", text_of(action, "token")}}));
     } catch (const RefusedError& error) {
         throw RefusedError{std::string{error.what()} +
                            "\nThe account is not complete. Run `jotchain service-account remove`, "
@@ -65,9 +65,10 @@ void add_service_account_create(cli::CommandLine& line) {
          .example = "jotchain service-account create Shop --role clerk --role reads_members"});
     auto& options = command.make_options<ServiceAccountCreateOptions>();
     options.add_to(command);
-    command.add_list("--role ROLE", options.roles,
-                     "role of the account (default: those that read, create and update the records "
-                     "of all tables)");
+    command.add_list(
+        "--role ROLE", options.roles,
+        "role of the account; repeat it for each role. Without the option, the command "
+        "lists the roles.");
     options.expiry.add_to(command);
     command.set_action([&options] { create_service_account(options); });
 }

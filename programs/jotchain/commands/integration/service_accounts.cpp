@@ -92,11 +92,10 @@ void print_service_account(const Json& account) {
 }
 
 void print_new_api_key(const Node& node, const Json& account) {
-    const auto key = text_of(account, "key");
     print_error("Keep this API key secret. The node cannot show it again.");
-    print(key);
-    print_error("This request lists the tables:");
-    print_error("  curl -H " + devnet::quote("Authorization: Bearer " + key) + ' ' +
+    print(text_of(account, "key"));
+    print_error("With the key in the variable KEY, this request lists the tables:");
+    print_error(R"(  curl -H "Authorization: Bearer $KEY" )" +
                 devnet::quote(node.address() + "/v1/tables"));
 }
 
