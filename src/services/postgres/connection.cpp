@@ -129,6 +129,23 @@ Connection::Connection(const std::string& url, Access access, std::stop_token st
     execute_if_supported(server_timeouts_sql());
 }
 
+void Connection::require_protection() const {
+    auto* connection = connection_.get();
+    const std::string_view address = PQhostaddr(connection);  // empty for a local socket
+    if (address.empty() || address.starts_with("127.") || address == "::1" ||
+        PQsslInUse(connection) != 0 || PQgssEncInUse(connection) != 0)
+        return;
+    const std::unique_ptr<PQconninfoOption, void (*)(PQconninfoOption*)> options{
+        PQconninfo(connection), PQconninfoFree};
+    for (const auto* option = options.get(); option && option->keyword != nullptr; ++option)
+        if (std::string_view{option->keyword} == "sslmode" && option->val != nullptr &&
+            std::string_view{option->val} == "disable")
+            return;
+    throw Mismatch{"The connection to PostgreSQL has no TLS, so others could read the records on "
+                   "their way. Switch TLS on at the server. If the way is protected, as in a VPN, "
+                   "add sslmode=disable to the URL."};
+}
+
 void Connection::execute_if_supported(const std::string& sql) {
     try {
         execute(sql);

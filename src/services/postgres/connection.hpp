@@ -31,7 +31,7 @@ class DatabaseError : public std::runtime_error {
 inline constexpr const char* kUndefinedTable = "42P01";
 inline constexpr const char* kLockNotAvailable = "55P03";
 
-/// The content of the database does not fit the chain or this program.  Another attempt cannot
+/// The database does not fit the chain or this program.  Another attempt cannot
 /// succeed.  The message tells the operator what to do.
 class Mismatch : public std::runtime_error {
   public:
@@ -60,6 +60,10 @@ class Connection {
     /// A request to `stop` ends any wait for the server, except that of this constructor.
     /// Requires: the URL is valid.
     Connection(const std::string& url, Access access, std::stop_token stop = {});
+
+    /// Throws Mismatch if others could read the connection: it leaves the machine without
+    /// encryption, and the user has not asked for that with `sslmode=disable`.
+    void require_protection() const;
 
     void execute(const std::string& sql);
     /// Ignores a refusal by the server.  For settings that other databases may lack.

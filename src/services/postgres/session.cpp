@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "chain/genesis.hpp"
 #include "postgres/typed_views.hpp"
 
 namespace postgres {
@@ -31,6 +32,7 @@ Session::Session(const Options& options, Log log, const std::stop_token& stop)
 }
 
 bool Session::step(const engine::View& view) {
+    if (private_values_ || chain::is_closed(*view.genesis)) database_.require_protection();
     const auto& final = *view.final;
     if (final.first_height().value > 0) {
         log_once({"replication_waits", "This node has started from a snapshot. The replication "

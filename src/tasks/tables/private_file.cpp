@@ -6,6 +6,7 @@
 
 #include "base/hash.hpp"
 #include "client/errors.hpp"
+#include "client/files/earlier_output.hpp"
 #include "client/files/partial_file.hpp"
 #include "os/random.hpp"
 #include "os/whole_file.hpp"
@@ -26,15 +27,17 @@ void write_private_file(const std::string& path, std::string_view text) {
     }
 }
 
-void write_private_file(const std::string& path,
-                        const std::function<void(const ByteSink&)>& write) {
+void write_export_file(const std::string& path, bool force,
+                       const std::function<void(const ByteSink&)>& write) {
     const PartialFile file{path, 0600};
     std::uint64_t size = 0;
+    std::string start;
     write([&](std::string_view bytes) {
+        start += bytes.substr(0, kOutputStartBytes - start.size());
         file.write_at(size, bytes);
         size += bytes.size();
     });
-    file.complete(true);
+    file.complete(force || may_replace(path, start));
 }
 
 }  // namespace tables

@@ -13,7 +13,9 @@ void write_private_file(const std::string& path, std::string_view text);
 
 /// Gets the next bytes of a file.
 using ByteSink = std::function<void(std::string_view)>;
-/// Does the same with the bytes that `write` gives to its argument.
-void write_private_file(const std::string& path, const std::function<void(const ByteSink&)>& write);
+/// Writes such a file with the bytes that `write` gives to its argument.  Without `force`, it
+/// replaces only an earlier export, and throws UsageError for any other file.
+void write_export_file(const std::string& path, bool force,
+                       const std::function<void(const ByteSink&)>& write);
 
 }  // namespace tables

@@ -10,6 +10,7 @@ import subprocess
 from harness import (ENV, FOLDER, JOTCHAIN, TESTS, Node, create_network, fetch,
                      use_private_network, wait_for)
 from signin import Relay, Wallet, call
+from terminals import answer_prompts
 
 use_private_network()
 (FOLDER / "bin").mkdir()
@@ -58,7 +59,8 @@ for who, text in re.findall(r"^```(?:jot|bash (\w+))\n(.*?)^```$",
         source.write_text(text)
         admin.cli("contract", "register", source)
         continue
-    printed = run({"admin": admin, "manager": ann, "staff": ben}[who].home, "bash", "-euc", text)
+    home = {"admin": admin, "manager": ann, "staff": ben}[who].home
+    printed = answer_prompts(["bash", "-euc", text], {**ENV, **variables, "JOTCHAIN_HOME": str(home)}, {})
     if code := re.search(r"Its code is ([\w-]+)", printed):
         variables["CODE"] = code[1]
     if "--detach" in text:

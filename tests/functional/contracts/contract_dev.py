@@ -124,7 +124,7 @@ subprocess.run([JOTCHAIN, "contract", "new", "notes"], cwd=FOLDER, env=ENV, chec
 dev = Dev(FILE, "notes.jot", "--wallet", "lena=librarian", "--wallet", "bob", "--wallet",
           "carl=clerk,reader").ready()
 assert [(w["name"], w["roles"]) for w in dev.facts["wallets"]] == [
-    ("admin", ["admin", "miner", "reads_certificates", "reads_grades", "reads_students", "witness"]),
+    ("admin", ["admin", "miner", "witness"]),
     ("lena", ["librarian"]), ("bob", []),
     ("carl", ["clerk", "reader"])], dev.facts
 ids = {w["name"]: w["id"] for w in dev.facts["wallets"]}
@@ -225,7 +225,7 @@ assert not list(TEMPORARY.iterdir()) and not is_running(dev.nodes[0])
 # with --keep, its files remain.
 dev = Dev("notes.jot", "--home", FOLDER / "kept").ready()
 assert [w["name"] for w in dev.facts["wallets"]] == ["admin", "alice", "bob"], dev.facts
-assert {"registrar", "reads_students", "reads_grades"} <= set(dev.facts["wallets"][1]["roles"]), dev.facts
+assert dev.facts["wallets"][1]["roles"] == [], dev.facts
 dev.event("registered")
 dev.end(signal.SIGTERM)
 node = Node("kept").start("--alone", "--passphrase-file", FOLDER / "kept" / "passphrase")

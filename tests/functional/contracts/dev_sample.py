@@ -18,7 +18,7 @@ def export(*arguments):
 students = export("students")
 assert len({student["name"] for student in students}) == 40 and all(student["born"] for student in students)
 assert [len(export(name)) for name in ("courses", "results")] == [8, 127]
-assert "closed" not in export("proposals")[0]
+assert len(export("proposals")) == 1
 for command in re.findall(r"\| `jotchain export (.*)` \|", (TESTS.parent / "docs/IMPORT.md").read_text()):
     assert export(*command.split()) or " -o " in command or " --at " in command, command
 

@@ -7,6 +7,7 @@
 #include "client/node.hpp"
 #include "client/node_reply.hpp"
 #include "http/outside_request.hpp"
+#include "launch/node_options.hpp"
 #include "ledger/actions.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/integration/webhook_options.hpp"
@@ -24,6 +25,7 @@ struct WebhookAddOptions : WebhookOptions {
     std::vector<std::string> collections;
     std::vector<std::string> actions;
     std::string after = "now";
+    bool allows_http = false;
 };
 
 std::set<std::string> split_names(const std::vector<std::string>& lists) {
@@ -59,6 +61,11 @@ void create_webhook(const WebhookAddOptions& options) {
         throw UsageError{fmt::format("The address must be an https:// or http:// URL with at most "
                                      "{} ASCII characters and no spaces.",
                                      webhooks::kUrlBytesMax)};
+    if (http::is_readable_on_the_way(url) && !options.allows_http &&
+        launch::has_closed_network(home))
+        throw RefusedError{"With http://, others could read the records of this closed network on "
+                           "their way. Use an https:// address. If the way is protected, as in a "
+                           "VPN, pass --allow-http."};
     const api::ChangeFilter filter{split_names(options.collections), split_names(options.actions)};
     if (const auto mistake = api::find_mistake(filter)) throw UsageError{*mistake};
     const webhooks::Webhook webhook{options.name, url, webhooks::new_secret(), filter,
@@ -75,8 +82,6 @@ void create_webhook(const WebhookAddOptions& options) {
         throw RefusedError{
             fmt::format("A node can have {} webhooks. Remove one first.", webhooks::kWebhooksMax)};
     files.write(webhook);
-    if (http::is_readable_on_the_way(url))
-        print_error("warning: With http://, others in the network can read the changes.");
     if (options.common.json)
         return print_json(base::Json::object({{"name", webhook.name},
                                               {"position", webhook.after.text()},
@@ -105,6 +110,8 @@ void add_webhook_add(cli::CommandLine& line) {
     command.add_list("--action NAME", options.actions,
                      "send only changes of transactions with this action; can be repeated");
     command.add_text("--after POSITION", options.after, kAfterHelp);
+    command.add_flag("--allow-http", options.allows_http,
+                     "send the changes of a closed network to another machine without TLS");
     command.set_action([&options] { create_webhook(options); });
 }
 

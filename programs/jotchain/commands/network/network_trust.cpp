@@ -4,8 +4,8 @@
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/files/earlier_output.hpp"
 #include "client/proofs.hpp"
-#include "client/user_files.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -35,7 +35,7 @@ void write_trust_file(const NetworkTrustOptions& options) {
     if (options.out.empty())
         print(json);
     else
-        write_text(options.out, json + '\n');
+        write_output(options.out, json + '\n');
     if (options.common.json) return;
     // To stderr, because stdout may be the trust file.
     print_error(

@@ -34,6 +34,7 @@ struct ChangeLogOptions {
     ZoneOption zone;
     std::string person;
     std::string out;
+    bool force = false;
 };
 
 void print_logged_change(const Json& change, lang::UtcOffset zone, PartyNames& people) {
@@ -75,12 +76,12 @@ void print_log_notes(const ChangeLogSummary& summary, std::int64_t changes) {
 }
 
 void write_change_log(const client::Node& node, const ChangeLogSelection& selection,
-                      const std::string& path) {
+                      const std::string& path, bool force) {
     tables::LogWording wording;
     const auto log = tables::read_log_sheet(node, selection, wording);
     const auto count = log.changes;
     print_log_notes(log.summary, count);
-    tables::write_private_file(path, [&](const tables::ByteSink& sink) {
+    tables::write_export_file(path, force, [&](const tables::ByteSink& sink) {
         if (::strcasecmp(std::filesystem::path{path}.extension().c_str(), ".xlsx") == 0)
             return log.sheet.write_xlsx(sink);
         sink(csv::kByteOrderMark);
@@ -92,7 +93,7 @@ void write_change_log(const client::Node& node, const ChangeLogSelection& select
 void show_change_log(const ChangeLogOptions& options) {
     const auto selection = complete_log_selection(options);
     if (!options.out.empty())
-        return write_change_log(options.common.node(), selection, options.out);
+        return write_change_log(options.common.node(), selection, options.out, options.force);
     std::int64_t count = 0;
     PartyNames people{options.common.node()};
     tables::ColumnJoiner columns{options.common.node()};
@@ -133,6 +134,7 @@ void add_change_log(cli::CommandLine& line) {
     command.add_text("-o,--out FILE", options.out,
                      "write a table with a row for each changed member: a workbook if FILE ends "
                      "with .xlsx, and otherwise CSV. Only you can read the file.");
+    command.add_flag("--force", options.force, "also replace a file that is no earlier export");
     command.add_flag("--digests", selection.keeps_digests,
                      "show the digests of private values, as the ledger contains them");
     add_common_options(command, options.common, {.node = true, .wallet = true});

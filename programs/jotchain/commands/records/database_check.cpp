@@ -48,6 +48,7 @@ void check_database(const std::string& database_url, const CheckTrust& trust,
     const auto start = find_trusted_start(trust, common.home);
     const auto& node = common.node();
     postgres::Connection database{database_url, postgres::Connection::Access::read};
+    if (flag_of(node.get("/v1/welcome"), "closed")) database.require_protection();
     postgres::Snapshot snapshot{database};
     const auto height = snapshot.cursor().height;
     if (height.value < 0) reject_database(common, "The database contains no block yet.");

@@ -41,6 +41,7 @@ struct TableExportOptions {
     std::string totals;
     std::string out;
     char separator = ',';
+    bool force = false;
     bool csv = false;
     bool xlsx = false;
     bool exact = false;
@@ -195,7 +196,7 @@ void export_records(const TableExportOptions& options) {
         print_error("note: These are the records as of " + as_of.describe() + '.');
     if (options.out.empty() && report.has_private_values) protect_redirected_output();
     if (options.out.empty()) return write(print_export);
-    tables::write_private_file(options.out, write);
+    tables::write_export_file(options.out, options.force, write);
     print_error(fmt::format("{} has {} {} as of {}.", options.out, table.size(),
                             table.size() == 1 ? "record" : "records", as_of.describe()));
 }
@@ -240,6 +241,7 @@ void add_export(cli::CommandLine& line) {
                              {{"comma", ','}, {"semicolon", ';'}, {"tab", '\t'}},
                              "comma, semicolon or tab");
     command.add_text("-o,--out FILE", options.out, "file to write (default: stdout)");
+    command.add_flag("--force", options.force, "also replace a file that is no earlier export");
     command.add_flag("--csv", options.csv, "write CSV, which is the default");
     command.add_flag("--xlsx", options.xlsx,
                      "write a workbook, which keeps ids such as 007 as text, and has dates and "

@@ -4,8 +4,8 @@
 #include <sys/stat.h>
 
 #include "client/errors.hpp"
+#include "client/files/earlier_output.hpp"
 #include "client/proving/disclosed_values.hpp"
-#include "client/user_files.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -19,7 +19,7 @@ void write_proof(const cli::CommonOptions& common, const SignedProof& proof,
     const auto text = contract::write_sd_jwt({proof.token, proof.disclosures});
     if (file.empty()) return print(text);
     if (!proof.disclosures.empty()) ::umask(0077);  // other users must not read the new file
-    write_text(file, text + '\n');
+    write_output(file, text + '\n');
     if (common.json) return;
     const auto& start = proof.content.start;
     print_error(

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/common_options.hpp"
-#include "client/user_files.hpp"
+#include "client/files/earlier_output.hpp"
 #include "client/wallets/key_files.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -39,7 +39,7 @@ void create_wallet(const WalletNewOptions& options) {
     if (common.wallet.empty()) save_unused_key(common.home, signer->key().id());
     if (!options.name.empty()) save_wallet_name(common, options.name);
     if (!options.token_file.empty())
-        write_text(options.token_file, sign_wallet_token(*signer, options.name, nullptr) + '\n');
+        write_output(options.token_file, sign_wallet_token(*signer, options.name, nullptr) + '\n');
     if (!options.hsm.empty()) return print_hsm_wallet(common, *signer);
     if (common.json) return print_json(key_document(signer->key()));
     print("Created the wallet " + path + ".\n" +
