@@ -21,11 +21,7 @@ groups:
 
       - alert: JotchainFinalityStalled
         # The newest checkpoint often lacks votes for a moment, so this rule does not use them.
-        # Protocol version 2 allows more blocks, and nodes of older releases lack the last metric.
-        expr: >-
-          jotchain_block_height - jotchain_final_height > 3 * jotchain_checkpoint_interval_blocks
-          and changes(jotchain_final_height[5m]) == 0
-          unless jotchain_finality_late == 0
+        expr: jotchain_finality_late == 1 and changes(jotchain_final_height[5m]) == 0
         for: 5m
         labels: {severity: critical}
         annotations:

@@ -6,6 +6,6 @@ add_custom_command(OUTPUT app.pack check.html verify.html
 # Renders the documents.  It runs after the bundle, which installs the packages.
 file(GLOB_RECURSE documents CONFIGURE_DEPENDS ../docs/* ../verifiers/*.py ../verifiers/*.sh)
 add_custom_command(OUTPUT docs.pack
-    DEPENDS docs.js moved_docs.json app.pack src/styles/docs.css ../README.md ../CHANGELOG.md ${documents}
+    DEPENDS docs.js app.pack src/styles/docs.css ../README.md ../CHANGELOG.md ${documents}
     COMMAND node ${CMAKE_CURRENT_SOURCE_DIR}/docs.js ${CMAKE_CURRENT_BINARY_DIR}/docs.pack)
 add_custom_target(web DEPENDS app.pack docs.pack)

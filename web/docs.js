@@ -78,7 +78,7 @@ function render(path) {
 const listLinks = (links) =>
   `<ul>${links.map(([address, html]) => `<li><a href="${address}">${html}</a></li>`).join("")}</ul>`;
 
-function writePage({title, html, headings, head = ""}) {
+function writePage({title, html, headings}) {
   const sections = headings.filter(({depth}) => depth === 2).map(({id, text}) => [`#${id}`, text]);
   return `<!doctype html>
 <html lang="en">
@@ -88,7 +88,7 @@ function writePage({title, html, headings, head = ""}) {
 <title>${title} · jotchain</title>
 <link rel="icon" href="data:,">
 <link rel="stylesheet" href="style.css">
-${head}</head>
+</head>
 <body>
 <nav aria-label="Documents">
 ${listLinks([["../", "Application"], ["./", "All documents"]])}
@@ -124,12 +124,6 @@ troubleshooting</a>.</p>${sections.join("")}`;
   return {title: "Documentation", html, headings};
 }
 
-/** A page for a released address whose content is in another document. */
-const writeRedirect = (target) => writePage({title: "Moved", headings: [],
-  head: `<meta http-equiv="refresh" content="0; url=${target}">\n`,
-  html: `<h1>Moved</h1><p>See <a href="${target}">${target}</a>.</p>`});
-
-const moved = JSON.parse(readFileSync(join(ROOT, "web/moved_docs.json"), "utf8"));
 const documents = [...PAGES, ...PROGRAMS].map(render);
 const index = writePage(renderIndex(documents));
 const files = [
@@ -138,8 +132,6 @@ const files = [
   ["/style.css", execFileSync(join(ROOT, "web/node_modules/.bin/esbuild"),
     [join(ROOT, "web/src/styles/docs.css"), "--bundle", "--minify"])],
   ...documents.map((one) => [`/${addressOf(one.path)}`, writePage(one)]),
-  ...Object.entries(moved).flatMap(([target, names]) =>
-    names.map((name) => [`/${name}`, writeRedirect(target)])),
 ];
 writeFileSync(process.argv[2], Buffer.concat(files.flatMap(([name, content]) => {
   const bytes = gzipSync(content, {level: 9});

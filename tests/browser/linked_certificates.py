@@ -8,7 +8,6 @@ from browser.office import ANNA, SCREENSHOTS, Page, npm
 from browser.papers import WebSite, count_printed_pages, scan, wait_until_final
 from harness import FOLDER, Node, claims_of, wait_for
 from laboratories import register_contract, sign_in
-from releases.packages import extract_old_sources
 
 ROWS = 'by student where state == "final" && attempt <= 2'
 # Together these use each operation that a certificate can have.
@@ -41,9 +40,8 @@ MARKUP = "<img src=x onerror=alert(1)>"
 
 node = Node(ANNA.home.name)
 (FOLDER / "school.jot").write_text(SOURCE.replace("LINKED", ""))
-# The library of release 0.5.0, which the last case uses, reads no contract in parts.
-node.cli("network", "create", "--template", FOLDER / "school.jot", "--earlier", "--name", "School",
-         "--founder", ANNA.name, "--single-admin", "--difficulty", 256, "--interval", 1, "--protocol-version", 3)
+node.cli("network", "create", "--template", FOLDER / "school.jot", "--name", "School",
+         "--founder", ANNA.name, "--single-admin", "--difficulty", 256, "--interval", 1)
 node.start("--alone")
 wait_for("the reader", lambda: node.get("/v1/status", signed_in=True).get("private", {}).get("is_current"))
 anna, browser = sign_in(node, ANNA), Browser()
@@ -77,7 +75,7 @@ anna.submit_and_follow(
     {"action": "set_student_site", "url": site.url, "name": "School"},
     *({"action": "create_student", "record": {"id": f"S{number}", "name": name}}
       for number, name in enumerate(("Ada", "Ben", "Cy"), 1)))
-[plain] = ask_library("issue", keys=["S3"])
+ask_library("issue", keys=["S3"])
 register_contract(node, LINKED)
 [empty] = ask_library("issue", keys=["S3"])
 actions = [*({"action": "create_course", "record": {
@@ -156,8 +154,3 @@ assert publish() == (7, 4)
 assert verify_elsewhere(transcript) == "Status is not valid"
 site.check(link, "Withdrawn")
 assert "Average 1.13" in site.check(replaced, "Genuine")
-
-# The check page of release 0.5.0 consists of this library.
-old = extract_old_sources("6761c5f", FOLDER / "old", "clients/js") / "clients/js/src/node.js"
-verdicts = ask_library("check", links=[plain["link"], empty["link"], replaced], library=str(old))
-assert [verdict for verdict, _ in verdicts] == ["genuine", "forged", "forged"], verdicts

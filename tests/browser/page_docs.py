@@ -2,7 +2,6 @@
 other hosts, and every link between them leads to a page and a heading.  So does each address that a release served."""
 import gzip
 import html
-import json
 import re
 import urllib.parse
 
@@ -11,26 +10,6 @@ from browser.explorer import Explorer
 from harness import TESTS, create_network, fetch, wait_for
 
 ROOT = TESTS.parent
-# The documents that the releases eab3a6f, 54274d0, 62f6275, 6761c5f, 300bb13 and 80572ac served.
-RELEASED = """
-    0001-own-jose-profile 0002-state-as-immutable-trie 0003-own-logger 0004-pkcs11-without-engine
-    0005-sqlite-for-the-read-model 0006-client-libraries 0007-openapi-from-the-table 0008-web-toolchain
-    0009-state-as-base-and-log 0010-jemalloc 0011-toml-for-the-configuration 0012-prometheus-cpp 0013-libpq
-    0014-demo-build 0015-engine-handlers ACCESS API ARCHITECTURE CERTIFICATES CHANGELOG CONFIGURATION CONTRACTS
-    DIFFICULTY ERRORS FINALITY GLOSSARY HTTPS IMPORT KEYS METRICS MONITORING OPERATIONS POSTGRESQL PRIVATE_DATA
-    PROTOTYPE README READ_MODEL SECURITY SIMULATED_ATTACKS SIZING SPEC STORAGE VERIFY
-    ATTACHMENTS CHANGING_A_REGISTER CLOSED_NETWORKS CONSENSUS CONTAINERS DEVELOPING FILES FILE_STORAGE GETTING_STARTED
-    INTEGRATION NOTARY ORGANISATIONS PERFORMANCE RECORDS REGISTERS SPREADSHEETS TEMPLATES UPGRADING VOUCHERS
-    AUDITING COMMANDS HOW_IT_WORKS INSTALLING LIMITS MAIL PRODUCTION SIGN_ON WINDOWS_AND_MAC
-    RIGHTS THREE_PEERS
-    DOCUMENTS FACULTY FORMS RECORD_COMMANDS
-    BEHAVIOUR BUTTONS HTTP"""
-# Headings of a release that have another name now.
-RENAMED = """
-    ACCESS.md#members-and-signing-in ACCESS.md#members-and-admins ACCESS.md#turning-members-into-staff
-    AUDITING.md#asking-for-a-statement CONTRACTS.md#computed-members PERFORMANCE.md#statements
-    RECORDS.md#totals-groups-and-views UPGRADING.md#2-each-member-joins-with-the-same-wallet-file
-    UPGRADING.md#3-the-admin-admits-the-members CHANGELOG.md#changes"""
 node = create_network()[0].start("--api-rate", 0, mine=False)
 
 
@@ -65,17 +44,6 @@ for path, page in pages.items():
     broken += [(path, file) for file in files if not any((folder / file).exists() for folder in (ROOT, ROOT / "docs"))]
 assert not broken, broken
 
-moved = {name: f"/docs/{target}" for target, names in json.loads((ROOT / "web/moved_docs.json").read_text()).items()
-         for name in names}
-for name, address in moved.items():
-    page, (target, fragment) = read(f"/docs/{name}"), urllib.parse.urldefrag(address)
-    link = address.removeprefix("/docs/")
-    assert f"0; url={link}" in find_all("content", page) and link in find_all("href", page), name
-    assert fragment in ids.get(target, ()), (name, address)
-for name in RELEASED.split():
-    assert f"/docs/{name}.md" in pages or f"{name}.md" in moved, f"Add {name}.md to web/moved_docs.json."
-for target, fragment in map(urllib.parse.urldefrag, RENAMED.split()):
-    assert fragment in ids[f"/docs/{target}"], f"Keep the anchor {fragment} in {target}."
 for missing in "NONE.md", "..%2Fapi.key":
     assert fetch(f"{node.api}/docs/{missing}")[0] == 404
 

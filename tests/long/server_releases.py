@@ -7,6 +7,7 @@ choose cases by a part of their names."""
 import json
 import os
 import pathlib
+import platform
 import re
 import shutil
 import sys
@@ -14,7 +15,7 @@ import threading
 from collections.abc import Callable
 from functools import partial
 
-from releases.packages import ROOT, build_old_package, find_new_archive, find_new_package, run
+from releases.packages import build_old_package, extract_old_sources, find_new_archive, find_new_package, run
 from releases.systems import RELEASE, WORK, make_minimal_system, require_debootstrap
 
 require_debootstrap()
@@ -22,9 +23,10 @@ SYSTEMS = {11: make_minimal_system("bullseye", "systemd", "openssh-client"),
            12: make_minimal_system("bookworm", "systemd", "openssh-server"),
            13: make_minimal_system("trixie", "systemd", "openssh-client")}
 OLD_PACKAGE, OLD_FOLDER = build_old_package("62f6275"), WORK / "62f6275"
-OLD_FOLDER.mkdir(exist_ok=True)
-OLD_ARCHIVE = next(OLD_FOLDER.glob("*.tar.gz"), None) or pathlib.Path(
-    run(ROOT / "packaging/archive/make_archive", OLD_PACKAGE, OLD_FOLDER).strip())
+# That release packs its program with Debian's libstdc++, which a newer GCC can have put behind its own.
+OLD_ARCHIVE = next(OLD_FOLDER.glob("*.tar.gz"), None) or pathlib.Path(run(
+    extract_old_sources("62f6275", OLD_FOLDER) / "packaging/archive/make_archive", OLD_PACKAGE, OLD_FOLDER,
+    env=os.environ | {"LD_LIBRARY_PATH": f"/usr/lib/{platform.machine()}-linux-gnu"}).strip())
 ARCHIVE, PACKAGE = find_new_archive(), find_new_package()
 
 # From here on, the test has no network but its own.

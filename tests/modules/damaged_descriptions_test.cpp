@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// No damaged description opens or publishes more than it did in release 0.6.0.
+// No damaged description opens or publishes more than it did in the commit 300bb13.
 //
 // damaged_descriptions.txt has what the readers of that release have granted, in the words of
 // `list_grants`.  A line `grant TEXT` gives a grant its number, from 0 on.  A line `case N…` says

@@ -198,7 +198,7 @@ test.describe(() => {
       const ivo = await browser.newPage();
       const walletFile = `${node.folder}/Ivo Petrov.jwe`;
       await signIn(ivo, {...node, walletFile}, `approvals/${changes[0].id}`);
-      await expect(ivo.locator("main")).toContainText("All nodes need jotchain 0.7.0");
+      await expect(ivo.locator("main")).toContainText("Upgrade all nodes first");
       await takePicture(ivo, "switch_review");
       await ivo.getByRole("button", {name: /^Approve/}).click();
       for (const shown of [ivo.locator("main"), dialog, main])

@@ -5,12 +5,11 @@ import pathlib
 import pytest
 
 from harness import Node, fetch, use_private_network, wait_for, wait_until_idle
-from laboratories import sign_in
 from releases.fixtures import Facts, Recorded, find_beside, make_fixture
 from releases.recorded import check_answers, contains, run_certificate_script
 from releases.register import restore, restore_with_sheet
 from releases.sites import start_sites, wait_for_check_page
-from signin import Wallet, request
+from signin import request
 
 recorded = make_fixture("sites")
 use_private_network()  # the API has the port of the recording
@@ -38,8 +37,8 @@ def download_site(node: Node) -> pathlib.Path:
 def test_both_sites_give_the_same_answers(recorded: Recorded) -> None:
     first, facts = recorded
     check_both(first, find_beside(first, "second"), facts)
-    results = request(first, "/v1/private/results", facts["session"])["records"]
-    assert '["C5","S1",1]' in [row["key"] for row in results if row.get("disclosures")]
+    students = request(first, "/v1/private/students", facts["session"])
+    assert "Zoë Ünal" in str(students["private"]) and "Tom Berg" not in str(students)
 
 
 @pytest.mark.parametrize("backup", ["backup", "download", "place"])
@@ -64,4 +63,4 @@ def test_the_year_goes_on_and_the_check_page_follows(recorded: Recorded) -> None
     wait_until_idle([first, second])
     wait_for("the grade", lambda: "1.3" in second.cli("state", "results", '["C5","S1",1]'))
     wait_for("the verdict", lambda: run_certificate_script("show", ".", download_site(first))["verdict"] == "outdated")
-    assert len(sign_in(second, Wallet("carol")).records("study_terms")) == 3
+    assert len(second.records("study_terms")) == 3

@@ -102,9 +102,7 @@ export class Client {
 
   /** @returns {Promise<string>} */
   async networkId() {
-    // Older nodes lack /v1/welcome.
-    return this.#network ??= await this.request("/v1/network").then(({id}) => id, async (error) =>
-      hasStatus(error, 401) ? (await this.welcome()).network : Promise.reject(error));
+    return this.#network ??= (await this.welcome()).network;
   }
 
   /** @param {string} id of a wallet or of its key @returns {Promise<T.Member>} */
@@ -189,9 +187,7 @@ export class Client {
   #requestMatches(path, query, signal) {
     const hidesQuery = !!this.#session &&
       Object.keys(query).some((name) => query[name] && /^(q|after)$|\./.test(name));
-    // Nodes up to 0.4.0 take only GET.
-    return this.request(path, {query, signal, hidesQuery}).catch((error) =>
-      hasStatus(error, 405) ? this.request(path, {query, signal}) : Promise.reject(error));
+    return this.request(path, {query, signal, hidesQuery});
   }
 
   /**

@@ -86,7 +86,7 @@ export class GeneratedUpdate {
 }
 
 /**
- * Returns the contracts that may describe a collection.  A node of release 0.6.0 answers with all.
+ * Returns the contracts that describe a collection.
  * @param {Client} client @param {string} collection @returns {Promise<Contract[]>}
  */
 export const requestContractsOf = async (client, collection) =>

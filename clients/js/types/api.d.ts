@@ -1074,7 +1074,7 @@ export interface components {
             header_row: number;
             columns: components["schemas"]["ImportColumn"][];
             /** @description No required field lacks a column, and each heading names a column of the table. */
-            fits?: boolean;
+            fits: boolean;
             rows: number;
             questions: components["schemas"]["ImportQuestion"][];
             notes: components["schemas"]["ImportNote"][];
@@ -1240,7 +1240,7 @@ export interface components {
             own_steps?: components["schemas"]["NextStep"][];
         };
         SiteList: {
-            /** @description False if a present node has release 0.7.0 or older, or if this node has no wallet. Not all connections are known then. */
+            /** @description False if a present node has not reported its connections, or if this node has no wallet. Not all connections are known then. */
             complete: boolean;
             /** @description How many more nodes may fail while changes still become final, whichever they are. 2 means at least two. Absent if the present nodes do not suffice, or without `complete`. */
             may_fail?: number;
@@ -1249,8 +1249,6 @@ export interface components {
         /** @description The node of a member. It is up to about ten seconds old, and a member can lie about its own node. */
         Site: {
             connections: components["schemas"]["Thumbprint"][];
-            /** @description It is present, but reports no release, as up to 0.7.0. */
-            old?: boolean;
             /**
              * @description How this node reaches a present site: on the port for peers, through a tunnel, or only through other nodes.
              * @enum {string}
@@ -1273,7 +1271,7 @@ export interface components {
             presence: "present" | "absent" | "unknown";
             /** @description The highest that its program supports. */
             protocol_version?: number;
-            /** @description Absent for 0.7.0 and older, and for a node that has not been seen. */
+            /** @description Absent for a node that has not reported yet. */
             release?: string;
             /** @description The Unix time at which it came or left, or at which the answering node started. */
             since: number;
@@ -1393,8 +1391,8 @@ export interface components {
         Welcome: {
             network: components["schemas"]["Hash"];
             name: string;
-            /** @description The size for a new key, in bits. Nodes up to release 0.5.0 leave it out. */
-            key_bits_max?: number;
+            /** @description The size for a new key, in bits. */
+            key_bits_max: number;
             sign_on?: {
                 label: string;
             };
@@ -1419,14 +1417,14 @@ export interface components {
             difficulty: number;
             functions: string[];
             /** @description Roles of actions `for any owner` that one admin alone can give. The creation of an organisation should also give and take them with `organisation.grant`. */
-            unguarded_roles?: string[];
+            unguarded_roles: string[];
             /** @description Those of `contract_notices` that a new version of a registered contract corrects. */
-            contract_faults?: {
+            contract_faults: {
                 contract: string;
                 notice: string;
             }[];
             /** @description Sentences that tell the admins if a contract of the network has a known fault. */
-            contract_notices?: string[];
+            contract_notices: string[];
             /** @description The contracts that can get the next version of their template, with protocol version 4. */
             contract_upgrades?: {
                 contract: string;
@@ -2650,7 +2648,7 @@ export interface components {
             powerful_roles?: string[];
             /** @description The ids of the description parts from which the node has joined it. */
             parts?: components["schemas"]["Hash"][];
-            /** @description It has known faults from its template, or from the compiler of release 0.4.0. The list leaves this out. */
+            /** @description It has known faults from its template, or from an earlier compiler. The list leaves this out. */
             needs_correction?: boolean;
             source_id: components["schemas"]["Hash"];
             source?: string;
@@ -2957,8 +2955,8 @@ export interface components {
         };
         Status: {
             /** @description A stream with this `last_event_id` has all later events. */
-            event_position?: string;
-            summary?: components["schemas"]["StatusSummary"];
+            event_position: string;
+            summary: components["schemas"]["StatusSummary"];
             /** @description What the operator should do. */
             advice: string[];
             /** @description That of the node's wallet. */
@@ -2998,7 +2996,7 @@ export interface components {
             /** @description Whole days until only the reserve is free. Present while the free space shrinks steadily. */
             disk_full_days?: number;
             downloads: components["schemas"]["Download"][];
-            failed_leaders?: components["schemas"]["FailedLeader"][];
+            failed_leaders: components["schemas"]["FailedLeader"][];
             fetching: boolean;
             files: components["schemas"]["BlockFile"][];
             finality: components["schemas"]["FinalityStatus"];
@@ -3010,7 +3008,7 @@ export interface components {
             history?: components["schemas"]["HistoryStatus"];
             leader?: components["schemas"]["Leader"];
             /** @description That of the next block. */
-            protocol_version?: number;
+            protocol_version: number;
             listens_locally: boolean;
             lost: components["schemas"]["LostSummary"];
             may_mine: boolean;
@@ -3337,7 +3335,7 @@ export interface components {
         };
         NewServiceAccount: {
             name: string;
-            /** @description Without it, the account gets the `default_roles` of the list. */
+            /** @description It is required if the organisation can give any role, and may be empty. */
             roles?: string[];
             /** @description The last second in which the key works, in seconds since 1970. */
             expires?: number;
@@ -3380,7 +3378,6 @@ export interface components {
             organisation?: string;
             /** @description The roles that the caller can give. */
             roles: string[];
-            default_roles: string[];
             /** @description Only managers and the operator see them. */
             accounts: components["schemas"]["ServiceAccount"][];
         };

@@ -40,7 +40,7 @@ export declare class GeneratedUpdate {
     stripRecord(client: Client, record: Members): Promise<Members>;
 }
 /**
- * Returns the contracts that may describe a collection.  A node of release 0.6.0 answers with all.
+ * Returns the contracts that describe a collection.
  * @param {Client} client @param {string} collection @returns {Promise<Contract[]>}
  */
 export declare const requestContractsOf: (client: Client, collection: string) => Promise<Contract[]>;

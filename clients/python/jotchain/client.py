@@ -77,10 +77,7 @@ class Client:
         return self.transport.request("/v1/welcome")
 
     def network_id(self):
-        try:
-            self._network = self._network or self.request_shared("/v1/network")["id"]  # Older nodes lack /v1/welcome.
-        except SignedOutError:
-            self._network = self.welcome()["network"]
+        self._network = self._network or self.welcome()["network"]
         return self._network
 
     def collections(self):

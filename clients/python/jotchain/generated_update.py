@@ -52,7 +52,7 @@ class GeneratedUpdate(NamedTuple):
 
 
 def request_contracts_of(client: Any, collection: str) -> list[Document]:
-    """Returns the contracts that may describe a collection.  A node of release 0.6.0 answers with all."""
+    """Returns the contracts that describe a collection."""
     return list(client.request("/v1/contracts?collection=" + quote(collection, safe=""))["contracts"])
 
 

@@ -9,7 +9,6 @@
 #include "base/assert.hpp"
 #include "base/id.hpp"
 #include "base/nearest.hpp"
-#include "cli/old_names.hpp"
 #include "cli/text_layout.hpp"
 #include "client/errors.hpp"
 
@@ -18,6 +17,10 @@ namespace cli {
 using namespace client;
 
 namespace {
+
+void replace_other_spelling(std::vector<std::string>& words) {
+    if (!words.empty() && words.front() == "notarize") words.front() = "notarise";
+}
 
 constexpr std::size_t kWidth = 80;          // columns of the help
 constexpr std::size_t kOptionColumn = 26;   // in which descriptions of options begin
@@ -378,7 +381,7 @@ std::string CommandLine::write_short_help() const {
 }
 
 std::string CommandLine::write_help(std::vector<std::string> words) const {
-    replace_old_names(words);
+    replace_other_spelling(words);
     const CLI::App* command = app_.get();
     for (const auto& word : words) {
         if (std::ranges::count(names_of_subcommands(*command), word) == 0)
@@ -390,7 +393,7 @@ std::string CommandLine::write_help(std::vector<std::string> words) const {
 
 const Command* CommandLine::parse(int argc, const char* const* argv, std::ostream& out) {
     std::vector<std::string> words{argv + 1, argv + argc};
-    replace_old_names(words);
+    replace_other_spelling(words);
     std::ranges::transform(words, words.begin(), mark_id);
     std::ranges::reverse(words);  // CLI11 reads from the end
     try {

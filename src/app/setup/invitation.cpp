@@ -38,7 +38,7 @@ std::size_t find_url_path(const std::string& url) {
     return std::min(url.find('/', std::string_view{"https://"}.size()), url.size());
 }
 
-/// Returns an empty text if it works, or if the node opens no tunnels, as up to release 0.7.0.
+/// Returns an empty text if it works, or if the node accepts no tunnels.
 std::string try_tunnel(const std::string& origin) try {
     http::request_upgrade({origin, wire::kPeerPath + std::string{"?trial=true"}}, {});
     return {};
@@ -91,8 +91,7 @@ Welcome request_welcome(const Invitation& invitation) {
     if (client::text_of(welcome, "network") != invitation.network.hex())
         throw client::RefusedError{invitation.url + " belongs to another network than the link. " +
                                    "Ask for a new link."};
-    // Nodes up to release 0.5.0 name no size.
-    const auto bits = base::loose::number_or(welcome, "key_bits_max", wallet::kBitsDefault);
+    const auto bits = client::number_of(welcome, "key_bits_max");
     if (!std::ranges::contains(wallet::kKeySizes, bits))
         throw client::RefusedError{invitation.url + " asks for keys of " + std::to_string(bits) +
                                    " bits, which this release cannot make. Upgrade jotchain."};

@@ -28,7 +28,7 @@ Store::Store(disk::Disk& disk, std::shared_ptr<const jose::DataKeys> keys,
       log_{disk, kLogFile},
       index_{open_index(disk, "items")},
       spare_index_{open_index(disk, "other")} {
-    // Each compaction exchanges the two.  Earlier releases know only the first.
+    // Each compaction exchanges the two.
     if (index_->mark().empty() && !spare_index_->mark().empty()) std::swap(index_, spare_index_);
     drop_compaction();
     const auto indexed_bytes = load_mark();

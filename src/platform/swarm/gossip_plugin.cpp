@@ -156,7 +156,7 @@ class GossipPeer final : public GuardedPeer, public std::enable_shared_from_this
     bool knows_services_ = false;
     bool has_timer_ = false;      // it will call send_queue()
     std::string node_;            // the id that the peer claims
-    std::int64_t snapshot_ = -1;  // from the handshake; older programs do not send it
+    std::int64_t snapshot_ = -1;  // from the handshake
     std::int64_t protocol_version_ = 1;
     std::optional<TlsConnection> tls_;
     wire::MessageStream stream_;

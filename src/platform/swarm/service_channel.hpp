@@ -49,7 +49,7 @@ class ServiceChannel {
     std::vector<Received> take(const std::string& service);
     /// Does nothing unless the peer is a member.  Requires: at most kServiceBodyBytesMax bytes.
     void send(wire::PeerId peer, std::string_view service, std::string_view body);
-    /// Returns the connected members, of which those with older programs never answer.
+    /// Returns the connected members.
     [[nodiscard]] std::vector<Member> members() const;
 
     // For the owner of the swarm.

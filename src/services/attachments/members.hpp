@@ -14,7 +14,7 @@
 namespace attachments {
 
 /// Exchanges statements with the other members, and decides whether their earlier ones still count.
-/// A member is *present* from its first message on, so older programs never are.  Not thread-safe.
+/// A member is *present* from its first message on.  Not thread-safe.
 class Members {
   public:
     struct Heard {

@@ -96,8 +96,8 @@ DeclaredCertificate::DeclaredCertificate(registers::SharedRegister contract, std
 
 std::vector<DeclaredCertificate> DeclaredCertificate::request_all(const Node& node) {
     std::vector<DeclaredCertificate> all;
-    const auto answer = node.find("/v1/contracts").value_or(Json{});  // Older nodes lack it.
-    for (const Json& item : loose::items_or_none(loose::member_or_null(answer, "contracts"))) {
+    const auto answer = node.get("/v1/contracts");
+    for (const Json& item : list_of(answer, "contracts")) {
         const auto one = registers::parse_register(item);
         for (const auto& table : one->tables) {
             if (!table.certificate) continue;

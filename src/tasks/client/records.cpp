@@ -34,7 +34,6 @@ std::string write_selection(const RecordSelection& selection, base::Time now, bo
                              base::percent_encode(condition.column),
                              base::percent_encode(condition.write_value()));
     if (!selection.view.empty()) query += "&view=" + base::percent_encode(selection.view);
-    // Older nodes do not know this parameter.
     if (const auto today = selection.today.value_or(find_utc_offset(now).day_of(now));
         (has_derived || !selection.view.empty()) && today != lang::UtcOffset{}.day_of(now))
         query += "&today=" + contract::write_date(today).value_or("");
@@ -143,13 +142,6 @@ std::string RecordReader::note() const {
         undecided_ == 1 ? "1 record is" : fmt::format("{} records are", undecided_));
 }
 
-Json RecordReader::request(NewerParameters& newer, const std::string& private_path,
-                           const std::string& public_path) {
-    return newer.ask([&](const std::string& parameter) {
-        return request_either(private_path + parameter, public_path + parameter);
-    });
-}
-
 Json RecordReader::request_either(const std::string& private_path, const std::string& public_path) {
     if (!collection_->has_private() || !can_read_private()) {
         // A record without members can be a private value itself.
@@ -223,8 +215,9 @@ void RecordReader::read(const RecordSelection& selection,
     const auto sort = selection.sort.substr(selection.sort.starts_with('-') ? 1 : 0);
     if (!sort.empty() && sort != "key") check_column(sort);
     const auto request_page = [this](const std::string& query) {
-        const auto rest = base::percent_encode(collection_->name) + '?' + query.substr(1);
-        return request(list_parameters_, "/v1/private/" + rest, "/v1/records/" + rest);
+        const auto rest = base::percent_encode(collection_->name) + '?' + query.substr(1) +
+                          "&emptied=true&compact=true&following=true";
+        return request_either("/v1/private/" + rest, "/v1/records/" + rest);
     };
     Rows rows{collection_,
               request_page,
@@ -245,9 +238,9 @@ std::int64_t RecordReader::read_history(const std::string& key,
     std::int64_t begins_at = 0;
     const auto record = base::percent_encode(collection_->name) + '/' + base::percent_encode(key);
     for_each_page([&](const std::string& after) {
-        const auto query = "?limit=50" + after;
-        RowsAnswer page{request(history_parameters_, "/v1/private/" + record + "/history" + query,
-                                "/v1/history/" + record + query)};
+        const auto query = "?limit=50" + after + "&emptied=true";
+        RowsAnswer page{request_either("/v1/private/" + record + "/history" + query,
+                                       "/v1/history/" + record + query)};
         note_missing(page.values);
         for (const Json& item : list_of(page.document, "versions")) {
             auto version = skips_private_ ? item : page.read_version(*collection_, item);

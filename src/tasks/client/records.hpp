@@ -12,7 +12,6 @@
 #include "base/json.hpp"
 #include "client/errors.hpp"
 #include "client/lists/collections.hpp"
-#include "client/lists/newer_parameters.hpp"
 #include "client/lists/rows.hpp"
 #include "client/node.hpp"
 #include "jose/jws.hpp"
@@ -34,7 +33,7 @@ struct RecordSelection {
     std::optional<std::int64_t> today = {};  // by default that of this machine
     bool only_outdated = false;              // not with `at`
     bool with_sign_offs = false;             // not for totals
-    bool with_earlier = false;               // not for totals; older nodes refuse it
+    bool with_earlier = false;               // not for totals
     bool with_derived = false;               // the reader signs in if derived columns need that
     bool searches_titles = false;            // also those that references show
     /// The next page is requested while the records of one are visited.  The visitor must then
@@ -87,9 +86,7 @@ class RecordReader {
     [[nodiscard]] std::string note() const;
 
   private:
-    /// These two request `private_path` if the reader can, and otherwise `public_path`.
-    base::Json request(NewerParameters& newer, const std::string& private_path,
-                       const std::string& public_path);
+    /// Requests `private_path` if the reader can, and otherwise `public_path`.
     base::Json request_either(const std::string& private_path, const std::string& public_path);
     base::Json request_public(const std::string& path);
     void note_missing(const PrivateValues& values);
@@ -101,8 +98,6 @@ class RecordReader {
     Node node_;
     registers::SharedTable collection_;
     jose::Signer* wallet_;
-    NewerParameters list_parameters_{"&compact=true&following=true"};
-    NewerParameters history_parameters_;
     bool skips_private_ = false;
     bool needs_caller_ = false;       // for the view that is being read
     bool reads_linked_ = false;       // the selection needs private values of other collections

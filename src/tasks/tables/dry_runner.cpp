@@ -45,20 +45,16 @@ ActionEffect read_action_effect(const Json& action, Json& result) {
     return effect;
 }
 
-/// Divides the actions if the node refuses their number, or finds the dry run too expensive.
+/// Divides the actions if a proxy refuses their size, or the node finds the dry run too expensive.
 std::vector<ActionEffect> request_effects(const Node& node, const std::string& wallet,
-                                          std::span<const Json> actions, bool needs_before,
-                                          std::atomic<std::size_t>& actions_max) {
+                                          std::span<const Json> actions, bool needs_before) {
     const auto request_in_halves = [&] {
         const auto half = actions.size() / 2;
-        auto effects =
-            request_effects(node, wallet, actions.first(half), needs_before, actions_max);
-        std::ranges::move(
-            request_effects(node, wallet, actions.subspan(half), needs_before, actions_max),
-            std::back_inserter(effects));
+        auto effects = request_effects(node, wallet, actions.first(half), needs_before);
+        std::ranges::move(request_effects(node, wallet, actions.subspan(half), needs_before),
+                          std::back_inserter(effects));
         return effects;
     };
-    if (actions.size() > actions_max) return request_in_halves();
     std::string body = R"({"each":true,"wallet":)" + base::quote_json(wallet) + R"(,"actions":[)";
     for (const Json& action : actions) body += base::write_json(action) + ',';
     body.replace(body.size() - 1, 1, "]}");
@@ -68,11 +64,7 @@ std::vector<ActionEffect> request_effects(const Node& node, const std::string& w
         return node.send("POST", needs_before ? "/v1/dry-run" : "/v1/dry-run?brief=true",
                          {"application/json", body, key.value_or("")});
     });
-    // Older nodes answer 400 to more actions than a transaction has.
-    if (actions.size() > ledger::kActionsMax && (reply.status == 400 || reply.status == 413))
-        actions_max = ledger::kActionsMax;
-    if (actions.size() > actions_max || (reply.status == 413 && actions.size() > 1))
-        return request_in_halves();
+    if (reply.status == 413 && actions.size() > 1) return request_in_halves();
     auto answer = read_reply(reply);
     auto& results = mutable_list_of(answer, "results");
     if (results.size() != actions.size())
@@ -145,7 +137,7 @@ std::vector<ActionEffect> DryRunner::run_in_parts(const Json::Array& actions, bo
         }
         auto& part = parts.emplace_back();
         part.reveals = reveals;
-        for (; next < actions.size() && part.actions.size() < actions_max_; ++next) {
+        for (; next < actions.size() && part.actions.size() < api::kSeparateActionsMax; ++next) {
             auto sealed = sealer_.seal(actions[next]);
             if (!sealed) {
                 effects[next].refusal = std::move(sealed.error());
@@ -161,7 +153,7 @@ std::vector<ActionEffect> DryRunner::run_in_parts(const Json::Array& actions, bo
         }
         if (part.actions.empty()) continue;
         part.effects = std::async(is_parallel ? std::launch::async : std::launch::deferred, [&] {
-            return request_effects(node_, wallet_, part.actions, part.reveals, actions_max_);
+            return request_effects(node_, wallet_, part.actions, part.reveals);
         });
     }
     return effects;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include <atomic>
 #include <map>
 #include <optional>
 #include <string>
@@ -60,7 +59,6 @@ class DryRunner {
     jose::Signer* signer_;
     std::string wallet_;
     const RowSealer& sealer_;
-    std::atomic<std::size_t> actions_max_ = api::kSeparateActionsMax;  // of a request
     std::map<std::string, registers::SharedTable> descriptions_;
     std::map<std::string, client::RecordReader> readers_;
 };

@@ -113,7 +113,7 @@ class Node final : public engine::Host {
     std::optional<engine::VoteMemory> last_vote;  // none: `votes.json` is missing
     bool is_restored = false;                     // `restored.json` exists at the next start
     bool alone = false;          // mine without peers too; takes effect at the next start
-    bool has_roll_call = false;  // false: as 0.7.0; takes effect at the next start
+    bool has_roll_call = false;  // takes effect at the next start
     /// The processor is slower than a real one by this factor.  Budgets fill more slowly by the
     /// same factor, so they remain the same share of the processor.
     std::int64_t slowdown = 1;

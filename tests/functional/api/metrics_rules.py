@@ -40,7 +40,6 @@ CASES = [
     case("a miner that rests", [], mining=steady(0), leading=steady(0), leader_late=steady(0)),
     case("blocks within the window", [], **unfinal(5), finality_late=steady(0)),
     case("blocks beyond the window", ["FinalityStalled"], **unfinal(17), finality_late=steady(1)),
-    case("a node of an older release", ["FinalityStalled"], **unfinal(5)),
     case("two seconds behind a fast leader", [], **BEHIND, block_timestamp_seconds="-2+60x20"),
     case("a minute behind", ["Behind"], **BEHIND, block_timestamp_seconds="-60+60x20"),
 ]

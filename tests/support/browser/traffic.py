@@ -79,9 +79,7 @@ def record_student(campus: Campus, browser: Browser, recorder: Recorder, idle_se
     def open_course() -> None:
         page.go(f"#records/courses/{OWN_COURSE}")
         page.click("Enrol")
-        # Only the form of release 0.7.0 has a field.
-        page.wait("the form", "!!document.querySelector('dialog') && "
-                  "/S1/.test(document.querySelector('dialog [role=combobox]')?.value ?? 'S1')")
+        page.wait("the form", "!!document.querySelector('dialog')")
 
     def go_home() -> None:
         page.go("#home")

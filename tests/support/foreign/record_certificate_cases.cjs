@@ -70,9 +70,9 @@ async function forge({address, credential, strangers}) {
   return cases.map(([forged]) => forged);
 }
 
-/** Returns the verdict and the results of the formulas.  `library` can be that of an earlier release. */
-async function check({address, links, library}) {
-  const [site, {checkCertificateLink}] = [await readSite(address), library ? await import(library) : jot];
+/** Returns the verdict and the results of the formulas. */
+async function check({address, links}) {
+  const [site, {checkCertificateLink}] = [await readSite(address), jot];
   const checks = await Promise.all(links.map((link) => checkCertificateLink(link, site)));
   return checks.map(({verdict, record}) => [verdict, record?.derived]);
 }

@@ -5,6 +5,7 @@
 // node certificate.mjs LIBRARY check FOLDER: prints the verdicts on the certificate in FOLDER.
 // node certificate.mjs LIBRARY show FOLDER [SITE]: prints the verdict on its link, and what it says about its record.
 // The files of its site are in SITE, by default in FOLDER/site.
+import {existsSync} from "node:fs";
 import {readFile} from "node:fs/promises";
 
 // Node.js does not read its clock through the shim that sets the time of a recording.
@@ -27,10 +28,13 @@ if (step === "issue" || step === "certify") {
 } else {
   const {credential, link} = JSON.parse(await read(`${place}/certificate.json`));
   const folder = process.argv[5] ?? `${place}/site`;
-  const site = {...JSON.parse(await read(`${folder}/site.json`)), read: (path) => read(`${folder}/${path}`)};
+  const site = {
+    ...JSON.parse(await read(`${folder}/site.json`)),
+    read: async (path) => existsSync(`${folder}/${path}`) ? read(`${folder}/${path}`) : undefined,
+  };
   const linked = await jot.checkCertificateLink(link, site);
-  const checks = [await jot.checkCertificate(credential ?? linked.credential, site), linked];
   console.log(JSON.stringify(step === "show"
     ? {verdict: linked.verdict, values: linked.record?.values, derived: linked.record?.derived}
-    : checks.map(({verdict, facts}) => [verdict, facts?.student?.name])));
+    : [await jot.checkCertificate(credential ?? linked.credential, site), linked]
+      .map(({verdict, facts}) => [verdict, facts?.student?.name])));
 }

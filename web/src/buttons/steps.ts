@@ -13,7 +13,7 @@ export type Steps = {
   certificate: boolean;
   /** The id of one, or an empty text. */
   wording: string;
-  // A button has these two only if it needs them, because release 0.7.0 then refuses it.
+  // A stored button has these two only if it needs them.
   when?: Condition;
   only_added?: true;
 };

@@ -13,7 +13,7 @@ import type {
 } from "jotchain/api";
 import {ApiError} from "jotchain/errors";
 import {apiPath} from "jotchain/transport";
-import type {Problem, With} from "jotchain/types";
+import type {Problem} from "jotchain/types";
 import {readLines, rethrow, upload} from "../state/upload";
 
 export const FILE_MIB_MAX = 32;
@@ -22,7 +22,7 @@ export type Status = ImportRow["status"];
 export type NodeRemark = ImportRemark;
 export type Question = ImportQuestion;
 /** `position` is the place of the column among those that are joined into its field. */
-export type Layout = With<ImportLayout, "fits">;
+export type Layout = ImportLayout;
 export type PublicText = ImportPublicText;
 export type Difference = ImportChange;
 export type CheckedRow = ImportRow;

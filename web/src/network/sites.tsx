@@ -35,7 +35,7 @@ export function Sites({list}: {list: SiteList}): JSX.Element {
       site.organisation ? <bdi>{nameOrganisation(site.organisation)}</bdi> : t.network.none,
       describePresence(site),
       site.way ? texts.ways[site.way] : "",
-      site.release ?? (site.old ? texts.oldRelease : texts.unknown),
+      site.release ?? texts.unknown,
       describeVoting(site),
     ],
   }));

@@ -4,7 +4,7 @@ import {batch, computed, effect, signal, untracked} from "@preact/signals";
 import type * as Api from "jotchain/api";
 import {NetworkError} from "jotchain/errors";
 import type {
-  Attention, JoinRequest, LedgerFunction, Organisation, Welcome, With,
+  Attention, JoinRequest, LedgerFunction, Organisation, Welcome,
 } from "jotchain/types";
 import {findLanguage, t} from "../texts";
 import {isOfCertificate} from "./certificates";
@@ -29,8 +29,7 @@ export type Participant = {
   /** The node of the organisation holds the key. */
   held?: true;
 };
-type Network = With<Api.Network, "contract_faults" | "contract_notices" | "unguarded_roles">;
-export type Status = With<Api.Status, "protocol_version" | "failed_leaders" | "event_position" | "summary">;
+export type Status = Api.Status;
 
 export type NextStep = NonNullable<Api.Survival["next"]>;
 export type Backup = NonNullable<Api.PrivateStatus["backup"]>;
@@ -44,7 +43,7 @@ export const welcome = signal<Welcome | undefined>(undefined);
 export const isOutside = computed(() => !!welcome.value?.closed && !walletId.value);
 /** Whether the signals below are set.  Until then, only the pages without navigation are shown. */
 export const isLoaded = signal(false);
-export const network = signal<Network>(undefined!);
+export const network = signal<Api.Network>(undefined!);
 export const status = signal<Status>(undefined!);
 export const functions = signal<LedgerFunction[]>([]);
 export const members = signal(new Map<string, Participant>());

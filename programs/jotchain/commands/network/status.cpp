@@ -360,16 +360,11 @@ std::string describe_disk(const Json& status) {
     return free + ", enough for " + count(number_of(status, "disk_full_days"), "day");
 }
 
-std::string describe_release(const Json& status) {
-    const auto version = text_of(status, "version");  // the first three releases all report 0.1.0
-    return "jotchain " + (version == "0.1.0" ? "0.3.0 or older" : version);
-}
-
 void print_status(const Json& status, const std::vector<std::string>& sites) {
     print_row("network", text_of(status, "name") + "  " + text_of(status, "network"));
     if (status.find("closed") != nullptr && flag_of(status, "closed"))
         print_row("", "closed: only members can read it");
-    print_row("program", describe_release(status));
+    print_row("program", "jotchain " + text_of(status, "version"));
     print_row("head", describe_head(status));
     print_row("final", describe_finality(status));
     if (status.find("protocol_version") != nullptr)

@@ -50,9 +50,7 @@ std::string describe_site_row(const Json& site) {
         "{}{}: {}, release {}{}{}", text_of(site, "name"),
         site.find("organisation") != nullptr ? " (" + text_of(site, "organisation") + ')' : "",
         describe_site_presence(site),
-        site.find("release") != nullptr ? text_of(site, "release")
-        : site.find("old") != nullptr   ? "0.7.0 or older"
-                                        : "unknown",
+        site.find("release") != nullptr ? text_of(site, "release") : "unknown",
         describe_site_work(site, "miner", "mines"), describe_site_work(site, "witness", "votes"));
 }
 

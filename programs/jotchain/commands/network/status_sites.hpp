@@ -8,7 +8,7 @@
 namespace programs {
 
 /// Returns the lines with which `jotchain status` shows the table of sites.  There are none for a
-/// single node, for one of 0.7.0, and if only the table would need a login.
+/// single node, and if only the table would need a login.
 std::vector<std::string> describe_sites(const client::Node& node);
 
 }  // namespace programs

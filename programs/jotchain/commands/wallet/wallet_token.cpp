@@ -46,20 +46,12 @@ std::string sign_join_token(const WalletTokenOptions& options, const std::string
                             options.post);
 }
 
-/// A closed network shows only its welcome to a wallet that is not admitted.  Older nodes lack it.
-std::string request_welcoming_network(const Node& node) {
-    try {
-        return text_of(node.get("/v1/welcome"), "network");
-    } catch (const RefusedError&) {
-        return text_of(node.get("/v1/network"), "id");
-    }
-}
-
 /// Computes the code itself, because a malicious node could answer with the code of its own key.
 void send_join_request(const WalletTokenOptions& options, const std::string& name) {
     const auto& node = options.common.node();
-    const auto network = parse_network_id(options.network.empty() ? request_welcoming_network(node)
-                                                                  : unwrap_hex_id(options.network));
+    const auto network =
+        parse_network_id(options.network.empty() ? text_of(node.get("/v1/welcome"), "network")
+                                                 : unwrap_hex_id(options.network));
     const auto token = sign_join_token(options, name, network);
     node.post("/v1/join-requests", token, "application/jwt");
     const auto applicant = api::read_applicant(token).value();

@@ -22,8 +22,6 @@ using base::Json;
 
 namespace {
 
-constexpr std::int64_t kFirstNoteSeconds = 40;  // within which a new program reports its release
-
 constexpr std::int64_t kMissedSeconds = 120;   // a restart or an upgrade takes less
 constexpr std::int64_t kSettlingSeconds = 30;  // until all notes show a change
 
@@ -71,8 +69,6 @@ Json describe_site(const ledger::Wallet& wallet, const engine::Site& site, const
         json.set("way", name_way(wallet.id, view, info));
     if (site.facts || wallet.id == view.sites->own())
         json.set("release", site.facts ? site.facts->release : info.version);
-    else if (site.is_present() && view.now.seconds - site.since.seconds > kFirstNoteSeconds)
-        json.set("old", true);
     if (site.protocol_version) json.set("protocol_version", *site.protocol_version);
     return json;
 }

@@ -17,7 +17,7 @@ struct RollCallTest : testing::Test {
     TestNetwork net;
     base::Time now{chain::kStart + 100};
     std::optional<Engine> engine{
-        std::in_place, Options{.miner = {}, .site = SiteIdentity{net.key("founder").id(), "0.8.0"}},
+        std::in_place, Options{.miner = {}, .site = SiteIdentity{net.key("founder").id(), "1.8.0"}},
         net.chain->genesis()};
     std::shared_ptr<const View> view;
     std::vector<SiteNote> own_notes;
@@ -88,7 +88,7 @@ TEST_F(RollCallTest, signs_only_after_a_change_and_at_most_every_ten_seconds) {
 TEST_F(RollCallTest, a_witness_whose_last_vote_is_above_the_chain_reports_that_it_waits) {
     const auto report = [&](const VoteMemory& last_vote) {
         const auto key = net.key("founder").id();
-        Options options{.miner = {}, .site = SiteIdentity{key, "0.8.0"}};
+        Options options{.miner = {}, .site = SiteIdentity{key, "1.8.0"}};
         options.witnesses.push_back({key, last_vote});
         engine.emplace(std::move(options), net.chain->genesis());
         start();
@@ -102,14 +102,14 @@ TEST_F(RollCallTest, keeps_and_forwards_only_a_higher_counter) {
     connect(kOther, "bob");
     const auto newer = sign("alice", 7, "0.9.0");
     receive(newer);
-    receive(sign("alice", 6, "0.8.0"));
+    receive(sign("alice", 6, "1.8.0"));
     EXPECT_EQ(release_of("alice"), "0.9.0");
     EXPECT_EQ(sent[kOther], std::vector{newer});
     EXPECT_EQ(std::ranges::count(sent[kAlice], newer), 0);
 }
 
 TEST_F(RollCallTest, repeats_what_the_counters_of_a_peer_lack) {
-    receive(sign("bob", 7, "0.8.0"));
+    receive(sign("bob", 7, "1.8.0"));
     sent.clear();
     const auto counters = base::Json::object({{base::text(id("bob")), 7}});
     step(SiteMessage{kAlice, base::write_json(base::Json::object({{"counters", counters}}))});
@@ -118,33 +118,33 @@ TEST_F(RollCallTest, repeats_what_the_counters_of_a_peer_lack) {
 }
 
 TEST_F(RollCallTest, continues_above_its_own_note_from_an_earlier_start) {
-    receive(sign("founder", now.seconds + 1'000, "0.8.0"));
+    receive(sign("founder", now.seconds + 1'000, "1.8.0"));
     tick(kNoteSeconds);
     EXPECT_GT(own_notes.back().counter, now.seconds + 900);
 }
 
 TEST_F(RollCallTest, a_stranger_neither_gets_nor_gives_notes) {
     connect(kOther, "");
-    receive(sign("bob", 7, "0.8.0"), kOther);
-    receive(sign("alice", 7, "0.8.0"));
+    receive(sign("bob", 7, "1.8.0"), kOther);
+    receive(sign("alice", 7, "1.8.0"));
     EXPECT_EQ(release_of("bob"), "");
     EXPECT_TRUE(sent[kOther].empty());
 }
 
 TEST_F(RollCallTest, ignores_a_peer_after_a_forged_note) {
-    const auto real = sign("bob", 7, "0.8.0");
-    const auto other = sign("alice", 7, "0.8.0");
+    const auto real = sign("bob", 7, "1.8.0");
+    const auto other = sign("alice", 7, "1.8.0");
     receive(real.substr(0, real.rfind('.')) + other.substr(other.rfind('.')));
     receive(real);
     EXPECT_EQ(release_of("bob"), "");
 }
 
 TEST_F(RollCallTest, a_note_is_neither_a_link_token_nor_valid_elsewhere) {
-    const auto token = sign("bob", 7, "0.8.0");
+    const auto token = sign("bob", 7, "1.8.0");
     EXPECT_FALSE(ledger::parse_link_token(token, net.network(), {}).has_value());
     EXPECT_FALSE(parse_site_note(token, base::NetworkId{}).has_value());
     EXPECT_FALSE(parse_site_note(sign("bob", 7, "<b>"), net.network()).has_value());
-    EXPECT_FALSE(parse_site_note(sign("bob", 0, "0.8.0"), net.network()).has_value());
+    EXPECT_FALSE(parse_site_note(sign("bob", 0, "1.8.0"), net.network()).has_value());
 }
 
 }  // namespace engine

@@ -17,7 +17,7 @@ struct SiteTableTest : testing::Test {
 
     static base::WalletId id(char letter) { return {base::sha256(std::string(1, letter))}; }
     Site& site(char letter) {
-        const Site usual{SiteFacts{"0.8.0", 4, true, SiteVoting::yes}, true, 1};
+        const Site usual{SiteFacts{"1.8.0", 4, true, SiteVoting::yes}, true, 1};
         return reports.sites.try_emplace(id(letter), usual).first->second;
     }
     SiteFacts& facts(char letter) { return site(letter).facts.value(); }

@@ -42,16 +42,15 @@ class ChangeLogPages {
   public:
     ChangeLogPages(const Node& node, const ChangeLogSelection& selection)
         : node_{node},
-          newer_{selection.needs_unchanged ? "&compact=true" : "&compact=true&only_changed=true"},
+          form_{std::string{"&emptied=true&compact=true"} +
+                (selection.needs_unchanged ? "" : "&only_changed=true")},
           keeps_digests_{selection.keeps_digests} {
         for (const auto& collection : request_collections(node))
             collections_[collection->name] = collection;
     }
 
     /// It shares no member with `add_notes` and `reveal`, so it may run beside them.
-    Json request(const std::string& query) {
-        return newer_.ask([&](const std::string& more) { return request_either(query + more); });
-    }
+    Json request(const std::string& query) { return request_either(query + form_); }
 
     void add_notes(const RowsAnswer& answer) {
         const Json& page = answer.document;
@@ -104,7 +103,7 @@ class ChangeLogPages {
     }
 
     const Node& node_;
-    NewerParameters newer_;
+    std::string form_;  // the parameters that each request has
     bool keeps_digests_;
     bool has_tried_ = false;  // to sign in
     bool is_signed_in_ = false;
@@ -151,8 +150,6 @@ std::string describe_author(const Json& author) {
 }
 
 std::vector<std::string> list_action_names(const Json& change) {
-    // An older node names only the first action of the transaction.
-    if (change.find("actions") == nullptr) return {text_of(change, "action")};
     std::vector<std::string> names;
     for (const auto& action : list_of(change, "actions"))
         if (auto name = text_of(action, "name"); std::ranges::count(names, name) == 0)
@@ -162,7 +159,6 @@ std::vector<std::string> list_action_names(const Json& change) {
 
 Json::Array list_reasons(const Json& change) {
     Json::Array reasons;
-    if (change.find("actions") == nullptr) return reasons;
     for (const auto& action : list_of(change, "actions"))
         if (const auto* reason = action.find("reason");
             reason != nullptr && !std::ranges::contains(reasons, *reason))

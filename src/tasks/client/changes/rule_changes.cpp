@@ -39,22 +39,11 @@ std::string describe_notice(const Json& rules, std::int64_t after) {
 
 Json::Array request_switch_warnings(const Node& node, const Json::Array& actions) {
     Json::Array changes;  // without the other actions, which can be large
-    bool sets_version = false;
-    for (const Json& action : actions) {
+    for (const Json& action : actions)
         if (action.find("changes") != nullptr) changes.push_back(action);
-        const auto* version = api::find_parameter(action, "changes", "protocol_version");
-        sets_version = sets_version || (version != nullptr && *version > 1);
-    }
     if (changes.empty()) return {};
     const auto body = base::write_json(Json::object({{"actions", changes}}));
-    const auto reply = node.send("POST", "/v1/protocol-check", {"application/json", body});
-    if (reply.status != 404) return list_of(read_reply(reply), "warnings");
-    if (!sets_version) return {};
-    return Json::Array(
-        1,
-        api::make_warning("older_programs",
-                          "The node that this command uses runs an older program, and cannot "
-                          "tell which programs the miners and witnesses run. Upgrade it first."));
+    return list_of(node.post("/v1/protocol-check", body), "warnings");
 }
 
 bool may_leave_nodes_behind(const Json::Array& warnings) {

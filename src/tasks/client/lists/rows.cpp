@@ -21,8 +21,8 @@ constexpr std::int64_t kRecordsPerRequest = 1'000;
 constexpr std::size_t kKeysPerRequest = 200;
 constexpr std::size_t kKeyBytesPerRequest = 3'000;  // the node limits the size of a request
 
-/// Reads the states of a record from an item of the API.  A node of an earlier release, or one
-/// without a read model, does not say them all.  Each private gap then counts as erased.
+/// Reads the states of a record from an item of the API.  A node without a read model does not
+/// say them all.  Each private gap then counts as erased.
 registers::CellStates read_cell_states(const registers::Table& collection, const Json& item,
                                        const Json& record) {
     auto states = registers::CellStates::read(item);

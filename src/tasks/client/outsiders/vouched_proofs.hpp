@@ -22,8 +22,7 @@ base::Json move_to_vouched_block(const Node& node, ProofSubject subject,
 /// none. Throws RefusedError if one is not valid.
 bool add_vouchers(const Node& node, base::Json& payload);
 
-inline constexpr const char* kVouchersHelp =
-    "add the time stamps and cosignatures of outsiders. Release 0.2.0 cannot verify such a proof.";
+inline constexpr const char* kVouchersHelp = "add the time stamps and cosignatures of outsiders";
 
 /// Warns of each outsider of the node that fails.  Throws RefusedError if there are no vouchers.
 void report_vouchers(const Node& node, const base::Json& payload);

@@ -63,8 +63,7 @@ std::vector<http::HttpReply> BatchSender::send_together(std::span<const std::str
     try {
         auto reply = node_.send("POST", "/v1/batches", {"application/json", body});
         if (reply.status == 429) return {std::move(reply)};
-        // The node is an older one, or a proxy has a lower limit.
-        if (reply.status == 404 || reply.status == 413) single_requests_ = SIZE_MAX;
+        if (reply.status == 413) single_requests_ = SIZE_MAX;  // a proxy has a lower limit
         replies = split_batch_answer(read_reply(reply), transactions);
     } catch (const std::runtime_error&) {
         replies.clear();  // the single requests report the cause if it lasts

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Sends many transactions, and asks for them, in few requests.  Older nodes lack both endpoints.
+// Sends many transactions, and asks for them, in few requests.
 #pragma once
 #include <cstddef>
 #include <map>

@@ -448,8 +448,8 @@ std::string read_local_spelling(const client::ArgumentField& field, const std::s
     if (std::ranges::contains(warnings, "repeated_time", &Remark::code))
         throw client::RefusedError{field.path + " occurs twice, because the clocks were put back. "
                                                 "Add its offset, as in 2027-10-31T02:30+02:00."};
-    // The caller knows that the field is one time, and earlier releases took such an offset.
-    // It also decides about an early year.
+    // The caller knows that the field is one time, so an offset is no range.  It also decides
+    // about an early year.
     std::erase_if(warnings, [](const Remark& one) {
         return one.code == "may_be_range" || one.code == kEarlyYearCode;
     });

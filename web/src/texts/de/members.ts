@@ -12,7 +12,7 @@ const texts: MemberTexts = {
       "Person 320 Rollen. Alle Register, Einträge und Zertifikate bleiben, wie sie sind.",
     isPermanent: "Die Umstellung ist endgültig.",
     needsRelease:
-      "Alle Knoten brauchen jotchain 0.7.0 oder neuer. Ein älterer Knoten bleibt stehen, bis er " +
+      "Aktualisieren Sie zuerst alle Knoten. Ein älterer Knoten bleibt stehen, bis er " +
       "aktualisiert ist.",
     allReady: "Alle Miner und Zeugen sind bereit.",
     askOthers: "Hat das Netzwerk weitere Knoten, fragen Sie deren Betreiber.",

@@ -54,7 +54,6 @@ const texts: NetworkTexts = {
       present: (time: string) => `Erreichbar seit ${time}`,
       absent: (time: string) => `Nicht erreichbar seit ${time}`,
       unknown: "Unbekannt",
-      oldRelease: "0.7.0 oder älter",
       votes: "Ja",
       votesNotNow: "Zurzeit nicht",
       noWitness: "Nein",

@@ -12,8 +12,7 @@ const texts = {
       "With protocol version 4, a register can have 60 tables with 1,000 columns, and a person " +
       "320 roles. All registers, records and certificates stay as they are.",
     isPermanent: "The switch is permanent.",
-    needsRelease:
-      "All nodes need jotchain 0.7.0 or later. An older node stops until it is upgraded.",
+    needsRelease: "Upgrade all nodes first. An older node stops until it is upgraded.",
     allReady: "All miners and witnesses are ready.",
     askOthers: "If the network has further nodes, ask their operators.",
     confirm: "Switch permanently",

@@ -40,7 +40,6 @@ const texts = {
       present: (time: string) => `Present since ${time}`,
       absent: (time: string) => `Absent since ${time}`,
       unknown: "Unknown",
-      oldRelease: "0.7.0 or older",
       votes: "Yes",
       votesNotNow: "Not at present",
       noWitness: "No",

@@ -118,7 +118,7 @@ TEST_F(SurvivalTest, two_nodes_that_cannot_connect_need_an_open_port) {
     promote_both();
     const auto describe = [](std::map<base::WalletId, std::int64_t> connections) {
         return engine::Site{
-            engine::SiteFacts{"0.8.0", 4, true, engine::SiteVoting::yes, std::move(connections)},
+            engine::SiteFacts{"1.8.0", 4, true, engine::SiteVoting::yes, std::move(connections)},
             true, 1};
     };
     engine::SiteReports reports{.voters = 3};
