@@ -100,6 +100,17 @@ const nextSeq = async () => (await client.member(alice.keyId)).next_seq;
   assert((await client.functions()).some(({name}) => name === "issue_grade"));
 }
 
+{  // A private search stays out of the URL, even if a proxy refuses its POST.
+  const addresses = [];
+  const refused = new jot.Client(url, {fetch: async (to, options) => {
+    addresses.push(String(to));
+    return String(to).includes("/v1/private/") ? new Response("", {status: 405}) : fetch(to, options);
+  }});
+  await refused.signIn(alice);
+  await fails(refused.list("students", {private: true, q: "Yan"}), jot.ApiError, {status: 405});
+  assert.deepEqual(addresses.filter((to) => to.includes("Yan")), []);
+}
+
 {  // Neither a node nor the holder of a proof can replace a private value.
   const disclosure = Buffer.from(JSON.stringify(["s".repeat(22), "Eve"])).toString("base64url");
   const readForged = async (forged) => (await connect(alice, async (_, response) => {
