@@ -1,13 +1,20 @@
 # jotc compiles and tests contracts/*.jot during the build.  The result is linked into the programs as data.
 add_executable(jotc jotc/main.cpp)
 target_link_libraries(jotc PRIVATE workbench text)
-file(GLOB contract_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/contracts/*.jot)
 set(generated ${CMAKE_BINARY_DIR}/generated)
 file(MAKE_DIRECTORY ${generated})
-add_custom_command(OUTPUT ${generated}/contracts.cpp COMMAND jotc ${generated}/contracts.cpp ${contract_sources}
-    DEPENDS jotc ${contract_sources} VERBATIM)
-add_library(jot_contracts STATIC ${generated}/contracts.cpp)
-target_include_directories(jot_contracts PUBLIC jotc)
+function(jot_compile_contracts name)
+    add_custom_command(OUTPUT ${generated}/${name}.cpp COMMAND jotc ${generated}/${name}.cpp ${ARGN}
+        DEPENDS jotc ${ARGN} VERBATIM)
+    add_library(jot_${name} STATIC ${generated}/${name}.cpp)
+    target_include_directories(jot_${name} PUBLIC jotc)
+endfunction()
+set(contracts ${PROJECT_SOURCE_DIR}/contracts)
+file(GLOB contract_sources CONFIGURE_DEPENDS ${contracts}/*.jot)
+jot_compile_contracts(contracts ${contract_sources})
+# A correction of a contract must change neither the test vectors nor the chain that a seed of the simulator gives.
+jot_compile_contracts(fixed_contracts ${contracts}/university/campus_version_2.jot ${contracts}/nfts.jot
+    ${PROJECT_SOURCE_DIR}/tests/contracts/proposals_version_1.jot)
 
 # The commit has a file of its own, so that a new one only links the program again.
 add_custom_target(commit BYPRODUCTS ${generated}/commit.cpp
@@ -42,7 +49,7 @@ inline constexpr std::array<const char*, 64> kSimKeys{
 " @ONLY)
 add_executable(jotchain-sim sim/main.cpp sim/twins.cpp)
 target_include_directories(jotchain-sim PRIVATE ${generated})
-target_link_libraries(jotchain-sim PRIVATE sim wallet jot_contracts jot_allocator fmt::fmt)
+target_link_libraries(jotchain-sim PRIVATE sim wallet jot_fixed_contracts jot_allocator fmt::fmt)
 
 if(JOT_PCH)
     foreach(program jotc jot_commands jotchain-sim)

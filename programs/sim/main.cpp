@@ -118,9 +118,6 @@ sim::Participants create_participants(std::int64_t count) {
         participants.keys.push_back(std::move(*jose::signer_from_der(keys[i])));
     }
     participants.functions = programs::contract_payloads();
-    // No participant issues certificates, and each simulated node would have to load these.
-    std::erase_if(participants.functions,
-                  [](const std::string& payload) { return payload.contains("certificate_site"); });
     participants.actions = actions;
     return participants;
 }

@@ -9,7 +9,7 @@ namespace vectors {
 
 namespace {
 
-/// Returns the payload of a function that new networks have.
+/// Returns the payload of a function of the template university.
 Json built_in_function(const std::string& name) {
     for (const auto& text : programs::contract_payloads()) {
         auto payload = json(text);
