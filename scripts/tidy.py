@@ -89,6 +89,7 @@ STATE = re.compile(r"^\s*(thread_local|static(?!_assert)(?!\s+(const|constexpr|c
 # Only these folders and files may name the collections, members and actions of a template (contracts/README.md).
 TEMPLATE_FOLDERS = ("src/tasks/certificates/", "src/testing/sim/", "programs/sim/", "src/app/devnet/demo/",
                     "programs/jotchain/commands/records/site.", "programs/jotchain/commands/access/browser_login.",
+                    "programs/jotchain/commands/development/enrolment_counts.",
                     "src/tasks/notary/", "src/language/statements/incidents.", "src/testing/lives/",
                     "src/language/registers/differences/office_difference.")
 # Names in templates that also have a general meaning.

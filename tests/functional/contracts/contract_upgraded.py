@@ -61,13 +61,21 @@ assert "waits for other admins" in node.cli("contract", "upgrade")
 for change in node.get("/v1/attention")["changes"]:
     versions = {one["name"]: one["version"] for one in node.get("/v1/functions")["functions"]}
     is_partial = 1 in (versions["enrol_student"], versions["issue_grade"], versions["erase_grade"])
-    assert bool(node.get("/v1/network")["contract_notices"]) == is_partial, versions
+    assert ("has version 1" in read_notes()) == is_partial, versions
     other.submit(node, {"action": "approve_change", "change": change["id"]})
+
+# The fault of `register_student` is named until the enrolments are counted, and that function is replaced.
+assert "inherits the enrolments" in read_notes() and not node.records("enrolment_counts")
+assert "Proposed." in node.cli("contract", "upgrade")
+assert node.records("enrolment_counts") == {FIRST[1]: 1, HELD[1]: 1, STRAY[1]: 1}
+last, = node.get("/v1/attention")["changes"]
+other.submit(node, {"action": "approve_change", "change": last["id"]})
 assert node.cli("contract", "upgrade") == "There is nothing to upgrade."
 functions = {one["name"]: one for one in node.get("/v1/functions")["functions"]}
-assert {name for name, one in functions.items() if one["version"] == 2} == {
-    "add_course", "cancel_enrolment", "change_student_id", "enrol_student", "erase_grade", "issue_grade",
-    "move_enrolment", "record_publication"}, functions.keys()
+assert {name for name, one in functions.items() if one["version"] == 2} == {"add_course", "record_publication"}
+assert {name for name, one in functions.items() if one["version"] == 3} == {
+    "cancel_enrolment", "change_student_id", "correct_enrolment_count", "enrol_student", "erase_grade", "issue_grade",
+    "move_enrolment", "register_student"}, functions.keys()
 assert functions["add_course"]["roles"] == ["admin"] and not {"update_course", "generate_nft"} & set(functions)
 assert node.get("/v1/network")["contract_notices"] == [] and "version 1" not in read_notes()
 
@@ -86,4 +94,5 @@ apply(call("erase_grade", HELD), call("cancel_enrolment", HELD),
       call("move_enrolment", FIRST, new_id="S17"))
 wait_for("the counts", lambda: node.records("enrolled") == {"LAW/1": 0, "MATH": 1, "MATH/2026": 1})
 assert sorted(read_grades().values()) == [("MATH", "S17", "A"), (*SECOND, "F")]
+assert node.records("enrolment_counts") == {"S17": 1, SECOND[1]: 1}
 assert json.loads(node.cli("state", "students", "S17"))["name"] == "Name 2026/17"

@@ -1,8 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Only functions that differ are registered.  Each one contains its source and so needs a change of
 // its own, and an admin can have only ledger::kOpenChangesMax open changes.
+//
+// `register_student` of the template university relies on the number of enrolments of each id.  So
+// the command first registers the functions that keep these numbers, then counts the existing
+// enrolments, and registers `register_student` last.  Until then, the node names its fault.
 #include <algorithm>
 #include <map>
+#include <memory>
+#include <ranges>
 
 #include "cli/command_line.hpp"
 #include "cli/common_options.hpp"
@@ -11,13 +17,17 @@
 #include "client/errors.hpp"
 #include "client/lists/collections.hpp"
 #include "client/node.hpp"
+#include "client/wallets/wallet_files.hpp"
 #include "contracts.hpp"
 #include "design/source_edits.hpp"
 #include "lang/compiler.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/submit_actions.hpp"
 #include "programs/jotchain/commands/development/contract_register.hpp"
+#include "programs/jotchain/commands/development/enrolment_counts.hpp"
 #include "programs/jotchain/commands/development/register_functions.hpp"
 #include "templates/adaptations.hpp"
+#include "templates/built_in_files.hpp"
 #include "templates/catalog.hpp"
 
 namespace programs {
@@ -26,6 +36,18 @@ using namespace client;
 using base::Json;
 
 namespace {
+
+constexpr std::ptrdiff_t kCountsPerTransaction = 32;
+
+/// A replacement needs a higher version, so version 1 is always ours.  Version 2 can be an admin's.
+bool is_released(const Json& function, std::int64_t version) {
+    if (version == 1) return true;
+    static const auto kCampus =
+        lang::compile(templates::built_in_files().at("university/campus_version_2.jot")).value();
+    return std::ranges::any_of(kCampus.actions, [&](const lang::CompiledAction& action) {
+        return is_same_program(lang::payload(action, {}), function);
+    });
+}
 
 /// Returns the functions of one contract that the network should get.  It gets no new ones if its
 /// admins have retired or replaced all the others.
@@ -39,9 +61,11 @@ std::vector<Json> find_newer(const Node& node, const std::vector<Json>& contract
         if (!current) newer.push_back(bundled);
         if (!current || current->find("retired") != nullptr) continue;
         const auto version = number_of(*current, "version");
-        if (is_same_program(bundled, node.get(path + "%40" + std::to_string(version)))) {
+        const auto function = node.get(path + "%40" + std::to_string(version));
+        if (is_same_program(bundled, function)) {
             is_used = true;
-        } else if (version < number_of(bundled, "version") && !current->find("contract")) {
+        } else if (version < number_of(bundled, "version") && !current->find("contract") &&
+                   is_released(function, version)) {
             is_used = true;
             newer.push_back(bundled);
         } else {
@@ -85,6 +109,35 @@ bool upgrade_registers(const cli::CommonOptions& common) {
     return has_one;
 }
 
+bool is_registered(const Node& node, const Json& payload) {
+    const auto current = node.find("/v1/state/functions/" + text_of(payload, "name"));
+    return current && number_of(*current, "version") >= number_of(payload, "version");
+}
+
+void upgrade_functions(const cli::CommonOptions& common, std::vector<Json> newer) {
+    const auto& node = common.node();
+    std::vector<Json> last;
+    std::ranges::copy_if(newer, std::back_inserter(last), needs_enrolment_counts);
+    std::erase_if(newer, needs_enrolment_counts);
+    std::unique_ptr<jose::Signer> signer;
+    if (!newer.empty()) register_functions(common, newer, signer);
+    if (!std::ranges::all_of(newer, [&](const Json& one) { return is_registered(node, one); })) {
+        if (!last.empty())
+            print_error("note: When the other admins have approved, run this command again.");
+        return;
+    }
+    const auto corrections = list_count_corrections(node);
+    if (!corrections.empty()) {
+        if (!signer) signer = open_wallet(common);
+        prepare_admin(node, *signer);
+    }
+    for (const auto some : corrections | std::views::chunk(kCountsPerTransaction))
+        submit_actions(common, *signer, std::ranges::to<std::vector>(some));
+    // Without a function, it says that there is nothing to upgrade.
+    if (!last.empty() || (newer.empty() && corrections.empty()))
+        register_functions(common, std::move(last), signer);
+}
+
 void upgrade_contracts(const cli::CommonOptions& common) {
     const auto& node = common.node();
     if (upgrade_registers(common)) return;
@@ -102,7 +155,7 @@ void upgrade_contracts(const cli::CommonOptions& common) {
     std::vector<Json> newer;
     for (const auto& [source, contract] : contracts)
         std::ranges::move(find_newer(node, contract), std::back_inserter(newer));
-    register_functions(common, std::move(newer));
+    upgrade_functions(common, std::move(newer));
 }
 
 }  // namespace

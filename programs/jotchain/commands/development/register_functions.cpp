@@ -51,11 +51,17 @@ void submit_functions(const cli::CommonOptions& common, jose::Signer& signer,
 }  // namespace
 
 void register_functions(const cli::CommonOptions& common, std::vector<Json> payloads) {
+    std::unique_ptr<jose::Signer> signer;
+    register_functions(common, std::move(payloads), signer);
+}
+
+void register_functions(const cli::CommonOptions& common, std::vector<Json> payloads,
+                        std::unique_ptr<jose::Signer>& signer) {
     const auto& node = common.node();
     bool is_waiting = remove_finished_functions(node, payloads);
     if (!payloads.empty()) {
         refuse_owned_collections(node, payloads);
-        const auto signer = open_wallet(common);
+        if (!signer) signer = open_wallet(common);
         prepare_admin(node, *signer);
         is_waiting = remove_finished_functions(node, payloads) || is_waiting;
         if (!payloads.empty()) return submit_functions(common, *signer, payloads);
