@@ -39,7 +39,7 @@ LAYERS = {"src/app/node": "files auth peers storage vouching serving snapshot lo
 # A folder of web/src may import only from those before it.  This includes types and dynamic imports.
 WEB_LAYERS = ("texts ui state widgets files registers forms bulk records certificates members audit account sign_on "
               "import designer rights sharing inbox documents buttons faculty table notary network guide home "
-              "university shell setup verify").split()
+              "transcripts shell setup verify").split()
 # The page gets contracts as the node has parsed them.  Only its offline verifiers read a stored description.
 WEB_VERIFIERS = ("verify/", "certificates/check/", "certificates/rows.ts", "registers/places.ts")
 WEB_DESCRIPTION = re.compile(

@@ -40,9 +40,9 @@ page.see(site.url, "main")
 
 # A registrar issues a transcript, and a certificate with one grade.
 page.sign_in(IVO)
-for address, text in (("#issue/S004", "Nothing to certify yet"), ("#students", "Zoë Ünal"),
-                      ("#courses/C001", "Zoë Ünal"), ("#members", ANNA.name), ("#network/block/1", ANNA.name),
-                      ("#students/S001", "Medieval History")):
+for address, text in (("#issue/S004", "Nothing to certify yet"), ("#records/students", "Zoë Ünal"),
+                      ("#records/courses/C001", "Medieval History"), ("#members", ANNA.name), ("#network/block/1", ANNA.name),
+                      ("#records/students/S001", "Medieval History")):
     page.go(address)
     page.see(text, "main")
 page.see("Certificate", ".head")
@@ -67,16 +67,15 @@ page.click("Latin")
 page.click("Issue")
 wait_for_issued(page)
 assert "Medieval History" not in page.text(".paper")
-single = [scan(page), page.download("Save as a file"), page.download("Save as a picture")]
+single = scan(page)
 
-# Each of many students gets one transcript, even if the clerk tries again.  40 grades fit on one page.
-page.go("#issue/S002/S003/S004")
-page.click("Issue")
-page.click("Issue the rest")
-page.see("2 of 3 issued")
-page.see("needs a name and at least one grade")
-page.check_accessibility("transcripts")
-page.click("Open for printing")
+# Several transcripts are printed together.  40 grades fit on one page.
+several = []
+for key in "S002", "S003":
+    page.go(f"#issue/{key}")
+    page.click("Issue")
+    several.append(wait_for_issued(page))
+page.go("#certificates/" + "/".join(several))
 page.see(MARKUP, ".paper")
 page.check_accessibility("several")
 assert count_printed_pages(page, "several") == 2 and not page.run("!!document.querySelector('main img:not(.paper header > *)')")
@@ -89,13 +88,13 @@ assert fetch(nodes[0].api + "/v1/state/certificates")[0] == 401
 page.go("#certificates")
 page.click(MARKUP)
 page.see("Can be checked")
-withdrawn = [scan(page), page.download("Save as a picture")]
+withdrawn = scan(page)
 page.click("Withdraw")
 page.check_accessibility("withdraw")
 page.click("Withdraw")
 page.see("The website still shows it as genuine")
 page.check_accessibility("withdrawn")
-site.check(withdrawn[0], "Genuine")
+site.check(withdrawn, "Genuine")
 submit_final(nodes[0], grade(1, "C001", "A"))
 publish(2)
 page.see("Anyone who checks it is told not to accept it.")
@@ -105,10 +104,7 @@ site.check(old_link, "Out of date")
 page.go("#certificates/outdated")
 page.see("Zoë Ünal Transcript of records", "tbody")
 page.check_accessibility("outdated_list")
-for address in "#home", "#courses/C001", "#students/S001":
-    page.go(address)
-    page.see("1 certificate is out of date")
-page.click("Look")
+page.click("Zoë Ünal")
 page.see("Medieval History was corrected from B to A.")
 page.check_accessibility("outdated")
 page.click("Replace it")
@@ -139,8 +135,7 @@ page.see("No answer from the server")
 assert scan(page) == new_link and count_printed_pages(page, "offline") == 1
 assert "Medieval History A" in site.check(new_link, "Genuine")
 assert "History 40 B" in site.check(long_link, "Genuine")
-for copy in single:
-    shown = site.check(copy, "Genuine, partly shown")
-    assert "Zoë Ünal" in shown and "Latin B" in shown and "Medieval" not in shown, shown
-for copy in old_link, *withdrawn:
+shown = site.check(single, "Genuine, partly shown")
+assert "Zoë Ünal" in shown and "Latin B" in shown and "Medieval" not in shown, shown
+for copy in old_link, withdrawn:
     site.check(copy, "Withdrawn")

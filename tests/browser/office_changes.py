@@ -54,11 +54,11 @@ def check_second_clerk_decides():
     write_student("update_student", name="Zoé Jensen", department="Physics", born="2004-03-01")
     ivo.click("Save")
     ivo.see("Anna Lindqvist changed this too")
-    ivo.see("changed date of birth from 2004-02-29 to 2004-03-01. This is kept.")
+    ivo.see("changed born from 2004-02-29 to 2004-03-01. This is kept.")
     ivo.check_accessibility("conflict")
     ivo.click("Zoë Jensen you")
     ivo.click("Save")
-    ivo.see("Name Zoë Jensen Date of birth 2004-03-01 Department Physics", ".facts")
+    ivo.see("Name Zoë Jensen Born 2004-03-01 Department Physics", ".facts")
 
 
 def check_change_that_lands_just_before():
@@ -110,7 +110,7 @@ def check_node_that_stops_answering():
     ivo.check_accessibility("offline")
     ivo.wait("the request to fail", "failures > 0")
     node.process.send_signal(signal.SIGCONT)
-    ivo.see("Name Zoë Ünal Date of birth 2004-03-01 Department Optics", ".facts")
+    ivo.see("Name Zoë Ünal Born 2004-03-01 Department Optics", ".facts")
     ivo.see("All changes are saved")
     assert count_transactions() == before + 2
 
@@ -165,11 +165,11 @@ def check_values_without_a_copy():
     ANNA.submit(node, *({"action": "set_roles", "wallet": one.id, "give": [], "take": ["reads_grades"]}
                         for one in (ANNA, OFFICES[1])), {"action": "enrol_student", "course": "C1", "student": "S1"})
     wait_until_idle(nodes)
-    ivo.go("#courses/C1/grades")
-    ivo.fill("Grade of", "B")
-    ivo.click("Save")
+    ivo.go("#functions/issue_grade")
+    for label, text in ("Course", "C1"), ("Student", "S1"), ("Grade", "B"):
+        ivo.fill(label, text)
+    ivo.click("Sign and send")
     wait_for("the value without a copy", lambda: ivo.node.status()["private"]["only_here"])
-    ivo.wait("the page to have no unsaved grade", "!document.querySelector('.bulk')")
     ivo.go("#changes")
     ivo.wait("the end of the change", "document.querySelector('.feed .state')?.dataset.state === 'final'")
     assert "second copy" not in ivo.text(), "a clerk can do nothing about it"

@@ -1,15 +1,14 @@
-"""The registry pages work with the contract of eab3a6f, and ask for its upgrade.  Afterwards a clerk enrols two pairs
-whose ids join to the same text, cancels an enrolment and corrects an id.  The only reader node shows its risk."""
+"""The pages work with the contract of eab3a6f, and ask for its upgrade.  Afterwards a clerk enrols and grades two pairs
+whose ids join to the same text.  The only reader node shows its risk."""
 import json
 
 from browser.devtools import Browser
-from harness import FOLDER, Node, wait_for
+from harness import FOLDER, Node
 from browser.office import ANNA, WEN, Page
 from oldcontracts import add_pairs, call, start_old_network
 from browser.papers import submit_final, wait_for_issued
 
 FIRST, SECOND = ("MATH", "2026/17"), ("MATH/2026", "17")
-MANY = [f"C{number}" for number in range(20)]  # more than one transaction moves
 RISK = "no second copy. Private values are lost if this server’s disk fails."
 
 node = start_old_network(Node(ANNA.home.name))
@@ -20,11 +19,12 @@ ANNA.name = "founder"  # as the old network calls her
 page = Page(Browser(), node)
 
 
-def enter_grade(address, grade):
-    page.go(address + "/grades")
-    page.fill("Grade of", grade)
-    page.click("Save")
-    page.see("Sav", ".toast :is([data-state=saved], [data-state=final])")
+def call_for_pair(action, pair, **fields):
+    page.go(f"#functions/{action}")
+    for label, text in ({"Course": pair[0], "Student": pair[1]} | fields).items():
+        page.fill(label, text)
+    page.click("Sign and send")
+    page.see("Saved", "form .note [data-state=final]")
     page.see("All changes are saved", ".me")
     assert "second copy" not in page.text(), "only Home says it"
 
@@ -38,71 +38,35 @@ page.check_accessibility("no_copy")
 
 # The old contract.
 page.go("#home")
-page.click("Look", "needs an upgrade")
+page.click("Look", "has version 1")
 page.see("An admin corrects this with jotchain contract upgrade.")
 page.see("jotchain contract upgrade", ".note code")
-enter_grade("#courses/MATH", "A")
+call_for_pair("issue_grade", FIRST, Grade="A")
 page.go("#home")
 page.see("3 private values have " + RISK)
 page.see("Saved, no second copy yet", ".me")
-page.go("#students/2026%2F17")
-page.see("Course MATH A")
-assert "Cancel enrolment" not in page.text() and "Change ID" not in page.text()
+page.go("#records/students/2026%2F17")
+page.see("Update student", ".head")
+assert "Change student id" not in page.text()
 
 # The open page follows the upgrade.
 node.cli("contract", "upgrade")
-page.see("Change ID")
-page.go("#guide")
-page.see("Undo an enrolment")
-page.see("Correct a mistyped ID")
+page.see("Change student id", ".head")
 page.go("#home")
 page.see("If a node is lost")
-page.see_no("needs an upgrade")
+page.see_no("known fault")
 
-page.go("#courses/MATH%2F2026")
-page.click("Enrol students")
-page.click("Name 17")
-page.click("Enrol")
-page.see("Name 17", "tbody")
-enter_grade("#courses/MATH%2F2026", "F")
-page.go("#courses/MATH")
-page.see("Name 2026/17 2026/17 A", "tbody")
+call_for_pair("enrol_student", SECOND)
+call_for_pair("issue_grade", SECOND, Grade="F")
+grades = json.loads(node.cli("state", "grades")).values()
+assert sorted((one["course"], one["student"], one["grade"]) for one in grades) == [(*FIRST, "A"), (*SECOND, "F")]
 
 # A certificate finds the grade under the second key.
 submit_final(node, {"action": "set_roles", "wallet": WEN.id, "give": ["teacher"], "take": []})
 page.go("#issue/17")
 page.click("Issue")
 wait_for_issued(page)
-page.go("#students/17")
 page.see("Valid", "aside")
 published = json.loads(node.cli("site", FOLDER / "site", "--json", "--no-record"))
 assert (published["issued"], published["outdated"]) == (1, 0), published
-
-# A cancellation frees the place, and names the grade that it deletes.
-page.go("#courses/MATH%2F2026")
-page.click("Cancel enrolment", "Name 17")
-page.see("This also deletes the grade.")
-page.check_accessibility("cancel")
-page.click("Cancel enrolment")
-page.see("Nobody is enrolled in this course yet")
-assert node.records("enrolled") == {"MATH": 1, "MATH/2026": 0} and list(node.records("grades")) == ["MATH/2026/17"]
-
-# A mistyped id.
-ANNA.submit(node, *(action for key in MANY for action in (
-    add_pairs((key, ""))[0], call("enrol_student", (key, FIRST[1])))))
-page.go("#students/2026%2F17")
-page.see("Course C19")
-page.check_accessibility("student_corrections")
-page.click("Change ID")
-page.fill("Right ID", "17")
-page.click("Save")
-page.see("Student 17 exists already")
-page.check_accessibility("change_id")
-page.fill("Right ID", "2026/71")
-page.click("Save")
-page.wait("the new page", "location.hash === '#students/2026%2F71'")
-page.see("Name 2026/17", "h1")
-page.see("Course MATH A")
-wait_for("all enrolments", lambda: {one["student"] for one in node.records("enrolments").values()} == {"2026/71"})
-assert len(node.records("enrolments")) == len(MANY) + 1 and sorted(node.records("students")) == ["17", "2026/71"]
 assert not [complaint for complaint in page.complaints() if '"source": "network"' not in complaint], page.complaints()

@@ -110,11 +110,13 @@ def check_removal() -> None:
 def check_token() -> None:
     anna.submit_and_follow(token("N1"))
     anna.submit_and_follow(token("N2"))
-    page.go("#nfts")
-    page.click("Add a picture", "Token N1")
+    page.go("#functions/set_nft_picture")
+    page.fill("ID", "N1")
     attach(page, "Picture", photo)
-    page.click("Save")
-    see_picture("tbody", 200)
+    page.click("Sign and send")
+    page.see("Saved", "form .note [data-state=final]")
+    page.go("#records/nft_pictures/N1")
+    see_picture(".facts", 200)
     page.check_accessibility("files_tokens")
 
 

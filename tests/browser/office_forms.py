@@ -191,7 +191,7 @@ def check_data_of_one_person():
     page.check_accessibility("erase")
     page.click("Erase the data")
     page.see("Name erased Department Law Deleted, but in the history until")
-    page.see("Name and grades erased")
+    page.see("Shows erased")
     page.check_accessibility("erased")
     assert [key for key, one in node.records("grades").items() if not one["grade"]] == ["17/17"]
     assert stored("certificates", certificate)["state"] == "withdrawn"

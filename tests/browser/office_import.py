@@ -16,13 +16,12 @@ page = ImportPage(Browser(), node)
 
 def test_shared_cases():
     modules = "".join(f"export * from './src/{name}';" for name in (
-        "ui/download", "registers/scope", "registers/types", "registers/types/date", "state/template"))
+        "ui/download", "registers/scope", "registers/types", "registers/types/date"))
     esbuild = TESTS.parent / "web/node_modules/.bin/esbuild"
     page.run(subprocess.check_output([esbuild, "--bundle", "--global-name=tested"], input=modules, text=True,
                                      cwd=TESTS.parent / "web"))
     for case in CASES["write"]:
         assert page.run(f"tested.writeCell({json.dumps(case['cell'])})") == case["text"], case
-    page.run("tested.template.value = {...tested.NO_TEMPLATE, dates: ['born']}")  # as in a university
     function = claims_of(node.get("/v1/functions/add_course")["token"]) | {"version": 9}
     function["params"]["properties"] |= {case["field"]: case["schema"] for case in CASES["date_fields"]}
     ANNA.submit(node, {"action": "register_function", "token": ANNA.sign_token("function+jwt", function)})
@@ -79,7 +78,7 @@ def test_corrections_in_place():
     for text in "476 unchanged", "differs from S1 only in capitalisation", "Did you mean History?":
         page.see(text)
     page.fill("Name, row 58", "=1+1")
-    page.fill("Date of birth, row 212", "2004-02-28")
+    page.fill("Born, row 212", "2004-02-28")
     page.fill("ID, row 340", "S338")
     page.see("6 rows are ready.")
     assert page.run("document.activeElement.ariaLabel") == "ID, row 340"

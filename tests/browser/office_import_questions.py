@@ -46,7 +46,7 @@ def test_encoding_and_dates() -> None:
     expect_open_question("Łukasz Wałęsa")
     page.check_accessibility("import_questions")
     page.click("Windows-1250")
-    expect_open_question("In which order is Date of birth written?")
+    expect_open_question("In which order is Born written?")
     page.click("Day, month, year")
     page.click("Month, day, year")
     page.click("Check the rows")
@@ -57,7 +57,7 @@ def test_encoding_and_dates() -> None:
 
 def test_edit_that_opens_a_question() -> None:
     page.check("register_student", "id;name;born;department", "B1;Ann;01/02/2004;Law", "B2;;13/02/2004;Law")
-    page.fill("Date of birth, row 3", "03/02/2004")
+    page.fill("Born, row 3", "03/02/2004")
     expect_open_question("In which order")
     page.click("Day, month, year")
     page.fill("Name, row 3", "Bo")

@@ -72,12 +72,13 @@ clicks = page.clicks
 page.click(f"Continue as {IVO.name}")
 page.see(IVO.name, ".me")
 assert page.clicks == clicks + 1
-page.go("#students")
-page.click("Add a student")
+page.go("#records/students")
+page.click("Register student")
+page.fill("ID", "S1")
 page.fill("Name", "Pilar Ivanova")
 page.fill("Department", "Law")
 page.click("Save")
-page.see("added this record")
+page.see("Pilar Ivanova", "tbody")
 assert node.get("/v1/changes?collection=students")["changes"][0]["wallet"] == IVO.id
 
 stored = page.run("JSON.stringify([{...localStorage}, {...sessionStorage}])")

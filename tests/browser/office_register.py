@@ -99,7 +99,7 @@ def check_menu_and_guide() -> None:
     page.visit("#functions")
     page.see("Add instrument")
     assert "index" not in page.text()
-    for address in "#students", "#courses", "#records/workshop_index":
+    for address in "#certificates", "#issue/S1", "#records/workshop_index":
         page.visit(address)
         page.see("This page does not exist")
 

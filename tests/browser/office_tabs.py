@@ -26,7 +26,7 @@ for number in range(TABS):
         page.fill(label, f"T{number}")
     page.click("Sign and send")
     page.see("Your changes: Saving…", ".me")
-    page.go("#courses")
+    page.go("#records/courses")
     set_visible(page, False)
     pages.append(page)
 

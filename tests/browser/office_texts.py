@@ -74,10 +74,9 @@ page.click("ID")
 see_in_order("CAL-10", "CAL-2")
 page.click("Name")
 see_in_order("Ärger", "Іван", "Яна")
-for address in "courses", "records/courses":
-    page.go(f"#{address}/{urllib.parse.quote(COMPOSED)}")
-    page.see("Ärger", "h1")
-page.go("#courses/cal-2")
+page.go(f"#records/courses/{urllib.parse.quote(COMPOSED)}")
+page.see("Ärger", "h1")
+page.go("#records/courses/cal-2")
 page.see("The address may have been typed wrongly.")
 
 # A new id gets its normal form, and a warning if it looks like another one.  A stored key stays as it is.
@@ -114,9 +113,9 @@ def check_fit(name):
 
 
 for name, address, text in [
-        ("students", "students", NAMES[1]), ("student", f"students/{LONG_ID}", "Graded by"),
-        ("courses", "courses", "Яна"), ("course", f"courses/{LONG_ID}", NAMES[1]),
-        ("data", f"data/students/{LONG_ID}", "What stays"), ("record", f"records/courses/{LONG_ID}", "Added by"),
+        ("students", "records/students", NAMES[1]), ("student", f"records/students/{LONG_ID}", "Grades 1"),
+        ("courses", "records/courses", "Яна"), ("course", f"records/courses/{LONG_ID}", NAMES[1]),
+        ("data", f"data/students/{LONG_ID}", "What stays"),
         ("home", "home", ANNA.name), ("members", "members", IVO.name),
         ("issue", f"issue/{LONG_ID}", "Transcript of records")]:
     page.go(f"#{address}")
@@ -125,9 +124,9 @@ for name, address, text in [
 page.click("Issue")
 wait_for_issued(page)
 check_fit("certificate")
-page.go(f"#students/{LONG_ID}")
-page.click("Correct")
-page.see("Date of birth", "dialog")
+page.go(f"#records/students/{LONG_ID}")
+page.click("Update student")
+page.see("Born", "dialog")
 check_fit("dialog")
 
 # The library draws the picture.  The function needs only these two files.

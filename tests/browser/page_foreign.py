@@ -14,7 +14,7 @@ class Foreign(http.server.BaseHTTPRequestHandler):
     """Serves the same page at every address."""
 
     def do_GET(self):
-        page = f'<!DOCTYPE html><title>foreign</title><a href="{node.api}/#students">registry</a>'.encode()
+        page = f'<!DOCTYPE html><title>foreign</title><a href="{node.api}/#records/students">registry</a>'.encode()
         self.send_response(200)
         self.send_header("Content-Type", "text/html")
         self.send_header("Content-Length", str(len(page)))

@@ -19,7 +19,7 @@ tab = Explorer(Browser(), node)
 
 def wait_for_names(*names):
     """Waits until the table shows these names.  Marks are in parentheses."""
-    tab.visit("#students")
+    tab.visit("#records/students")
     tab.expect("tbody th + td", list(names),
                "e.querySelector('.sealed')?.textContent.replace(/.+/, '($&)') ?? e.textContent")
 

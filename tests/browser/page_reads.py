@@ -102,8 +102,8 @@ def check_keyboard():
     raise AssertionError("the focus never leaves the content")
 
 
-for address in ("#network", "#network/block/2", "#guide", "#home", "#proposals", "#nfts", "#records/nfts/" + "N" * 32,
-                "#records/votes", "#students/S010", "#students"):
+for address in ("#network", "#network/block/2", "#guide", "#home", "#records/proposals", "#records/nfts", "#records/nfts/" + "N" * 32,
+                "#records/votes", "#records/students/S010", "#records/students"):
     print(address)
     tab.visit(address)
     if "block" in address:

@@ -85,16 +85,16 @@ def visit(address, *texts):
 
 visit("#sign-in", IMAGE)
 visit("#welcome")
-visit("#students", *SHORT, *LONG)
-assert tab.text(".side .brand") == IMAGE and tab.run("document.title") == f"Students · {IMAGE}"
+visit("#records/students", *SHORT, *LONG)
+assert tab.text(".side .brand") == IMAGE and tab.run("document.title") == f"Records · {IMAGE}"
 tab.open_wallet(node.home / "wallet.jwe")
 tab.see(SCRIPT, ".me")
-for address in "#students", "#courses", "#proposals":
+for address in "#records/students", "#records/courses", "#records/proposals":
     visit(address, *SHORT, *LONG)
-visit("#nfts", *LONG)
-tab.see(IMAGE, "tbody td:last-child")  # the name of the owner
+visit("#records/nfts", *LONG)
+tab.see(IMAGE, "tbody")  # the name of the owner
 for short, long in zip(SHORT, LONG):
-    for address in "#students/{}", "#courses/{}", "#courses/{}/grades", "#data/students/{}", "#issue/{}":
+    for address in "#records/students/{}", "#records/courses/{}", "#data/students/{}", "#issue/{}":
         visit(address.format(quote(short, safe="")), long)
 visit(tab.issue_certificate("__proto__"), IMAGE, LINK)
 visit("#certificates", LINK)

@@ -69,11 +69,11 @@ def expect_rows(*rows):
                ".slice(0, 3).map((cell) => cell.textContent)")
 
 
-tab.visit("#students")
+tab.visit("#records/students")
 expect_rows(["S001", "hidden", "CS"])
-tab.visit("#courses")
+tab.visit("#records/courses")
 expect_rows(["C001", "Ledgers", "Études"])
-tab.visit("#nfts")
+tab.visit("#records/nfts")
 tab.see("NFT001 RareArt", "tbody")
 tab.see("peer 2", "tbody")
 tab.click("NFT001")
@@ -81,10 +81,9 @@ for text in "NFT001", "Alice", "2024-11-23", "A rare piece", "peer 2":
     tab.see(text, ".facts")
 tab.visit("#records/votes")
 assert len(tab.each("tbody tr")) == 3
-tab.visit("#proposals")
-tab.see("P001 Increase Funding 2 of 3 participants")
-tab.see("P002 A second library 1 of 3 participants")
-assert sorted(tab.each(".meter b", "Math.round(30 * e.offsetWidth / e.parentElement.offsetWidth)")) == [10, 20]
+tab.visit("#records/proposals")
+tab.see("P001 2 Increase Funding", "tbody")
+tab.see("P002 1 A second library", "tbody")
 
 tab.visit("#network")
 tab.wait_until("the peers", lambda: set(tab.each("[aria-label='Other nodes'] tbody th")) == {"peer 2", "peer 3"})
@@ -177,7 +176,7 @@ assert 'require(exists(courses[course]), "there is no such course");' == why["so
 
 # The key of a record is a link to its history.  It works with the keyboard.
 tab.visit("#records/proposals")
-tab.each("a[href='#proposals/P001']", "e.focus()")
+tab.each("a[href='#records/proposals/P001']", "e.focus()")
 tab.key("Enter", 13, "\r")
 
 
@@ -200,7 +199,7 @@ overview.see("Block", LINKS)
 submit(nodes[2], "vote_proposal", proposal={"id": "P001", "description": "Increase Funding"})
 tab.see("from 2 to 3")
 expect_history(3)
-tab.visit("#students")
+tab.visit("#records/students")
 other = Explorer(browser, nodes[2], "#network")  # This node has no read model.
 other.see("Block", LINKS)
 other.open_block(2)
@@ -219,7 +218,7 @@ for hidden in tab, overview:
     hidden.front()
     other.front()
     hidden.wait("the tab to be hidden", "document.hidden")
-other = Explorer(browser, nodes[0], "#students")
+other = Explorer(browser, nodes[0], "#records/students")
 other.see("S002")
 for hidden in tab, overview:
     # A run that was due follows the pause of keepRunning.  Timers of a hidden tab are late, but keep their order.

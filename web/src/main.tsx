@@ -9,7 +9,6 @@ import {followNode} from "./state/event_slots";
 import {isLoaded, isOutside, loadNetwork, me} from "./state/network";
 import {walletId} from "./state/session";
 import {chooseLanguage, t} from "./texts";
-import {loadUniversity} from "./university";
 
 const isVisible = signal(!document.hidden);
 document.addEventListener("visibilitychange", () => isVisible.value = !document.hidden);
@@ -18,7 +17,7 @@ const needsEvents = computed(() => isLoaded.value && (isVisible.value || hasOpen
 const root = document.getElementById("app")!;
 
 async function start() {
-  await Promise.all([chooseLanguage(), startSessions().then(() => loadNetwork(loadUniversity))]);
+  await Promise.all([chooseLanguage(), startSessions().then(loadNetwork)]);
   await waitUntil(() => isLoaded.value || isOutside.value);
   watchAddress();
   root.replaceChildren();

@@ -10,8 +10,7 @@ IS_LOADED = "!!document.querySelector('h1') && !document.querySelector('[aria-bu
 
 def list_pages():
     """Returns the first parts of all addresses.  #login only leads to another page."""
-    files = "shell/pages.ts", "university/template.ts"
-    source = "".join((TESTS.parent / "web/src" / name).read_text() for name in files)
+    source = (TESTS.parent / "web/src/shell/pages.ts").read_text()
     return set(re.findall(r'\[\s*"([\w-]+)",\s*{\s*load:', source)) - {"login"}
 
 
@@ -54,5 +53,5 @@ class Explorer(Page):
         """Returns the address of the certificate."""
         self.visit(f"#issue/{student}")
         self.click("Issue")
-        self.see("Save as a file")
+        self.see("Print it.")
         return self.run("location.hash")

@@ -53,7 +53,7 @@ def add_students(node, courses, students):
 
 def wait_for_issued(page):
     """Returns the id of the new certificate."""
-    page.see("Print it, or send the file.")
+    page.see("Print it.")
     return urllib.parse.unquote(page.run("location.hash")).removeprefix("#certificates/")
 
 

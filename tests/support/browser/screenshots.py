@@ -1,28 +1,24 @@
 """screenshots.py JOTCHAIN DIR: takes the pictures for scripts/screenshots.  This is not a test."""
+import json
 import pathlib
 import sys
 
 from browser.devtools import Browser
-from browser.explorer import Explorer, list_pages, set_certificate_site
-from harness import FOLDER, jotchain, start_dev, wait_until_idle
-from browser.office import ANNA, IVO, PASSPHRASE, WEN, Page, start_office
+from browser.explorer import Explorer, list_pages
+from browser.office import ANNA, IVO, PASSPHRASE, WEN, Page, create_office
 from browser.terminal import Setup
+from harness import FOLDER, TESTS, wait_until_idle
 
 OUT = pathlib.Path(sys.argv[2])
-ACTIONS = {"courses": "add_course", "students": "register_student", "enrolments": "enrol_student",
-           "grades": "issue_grade", "proposals": "vote_proposal", "nfts": "generate_nft"}
+FACULTY = TESTS.parent / "contracts/faculty"
 
 
 def import_sample(node):
-    """Copies the records of `jotchain dev --sample`, whose own network has only one node and no real names."""
-    home = FOLDER / "dev"
-    dev = start_dev("--sample", "--home", home)
-    for collection, action in ACTIONS.items():
-        file = FOLDER / f"{collection}.csv"
-        jotchain("export", collection, "-o", file, "--home", home)
-        node.cli("import", file, "--action", action, "--yes")
-    dev.terminate()
-    dev.wait()
+    """Gives the node the records of `jotchain dev --sample`, whose own network has no real names."""
+    for table in json.loads((FACULTY / "template.json").read_text())["sample"]:
+        file = FOLDER / table["file"]
+        file.write_text((FACULTY / "sample" / table["file"]).read_text().replace("{wallet}", ANNA.id))
+        node.cli("import", file, "--action", table["action"], "--yes")
 
 
 def take(address, name=None):
@@ -35,6 +31,7 @@ def take_first_run(browser):
     setup = Setup("first-run", "--no-open", "--api-origin", "https://registry.example.edu")
     tab = Page(browser, setup, setup.address)
     tab.fill("Name of the network", "Ostervik University")
+    tab.click("Faculty")
     for label, text in ("Your name", ANNA.name), ("Passphrase", PASSPHRASE), ("Repeat", PASSPHRASE):
         tab.fill(label, text)
     tab.save_pictures(OUT / "setup-form")
@@ -46,30 +43,29 @@ def take_first_run(browser):
 
 
 OUT.mkdir(parents=True, exist_ok=True)
-node, *_ = nodes = start_office()
-set_certificate_site(node, "Ostervik University")
+wallets = [option for person in (IVO, WEN) for option in person.registration("registrar")]
+node = create_office("Ostervik University", *wallets, template="faculty").start("--alone", "--api-rate", 0)
 import_sample(node)
 ANNA.submit(node, {"action": "set_roles", "wallet": IVO.id, "give": ["admin"], "take": []})
 change = IVO.submit(node, {"action": "propose_change", "actions": [
     {"action": "set_roles", "wallet": WEN.id, "give": ["reads_students"], "take": []}]})["id"]
-wait_until_idle(nodes)
-grade, token = (node.get(f"/v1/records/{name}?limit=1")["records"][0] for name in ("grades", "nfts"))
-student, course = grade["value"]["student"], grade["value"]["course"]
+wait_until_idle([node])
+result, token = (node.get(f"/v1/records/{name}?limit=1")["records"][0] for name in ("results", "nfts"))
+student, course = result["value"]["student"], result["value"]["course"]
 
-page, missing = Explorer(Browser("--hide-scrollbars"), node), list_pages() - {"certified", "views"}
+# A faculty has no transcripts of the template university.
+page, missing = Explorer(Browser("--hide-scrollbars"), node), list_pages() - {"certificates", "issue", "views"}
 take("welcome")
 take("sign-in")
 page.sign_in(ANNA)
-details = {"student": f"students/{student}", "course": f"courses/{course}", "grades": f"courses/{course}/grades",
-           "data": f"data/students/{student}", "issue": f"issue/{student}", "records": "records/enrolments",
+details = {"students": "records/students", "student": f"records/students/{student}", "courses": "records/courses",
+           "course": f"records/courses/{course}", "results": "records/results", "data": f"data/students/{student}",
+           "issue": f"certified/students/new/{student}", "certificates": "certified/students",
            "record": f"records/nfts/{token['key']}", "function": "functions/register_student",
-           "approval": f"approvals/{change}", "block": f"network/block/{token['height']}",
-           "certificate": page.issue_certificate(student)[1:]}
-page.see("All changes are saved", ".me")
-page.expect(".toast p", [])
+           "approval": f"approvals/{change}", "block": f"network/block/{token['height']}"}
 for name, address in details.items():
     take(address, name)
-for name in sorted(missing | {"students", "courses", "certificates", "functions", "approvals", "network"}):
+for name in sorted(missing | {"functions", "approvals", "network"}):
     take(name)
 
 take_first_run(page.browser)

@@ -6,7 +6,6 @@ import {findOwnZone} from "../registers/time_zone";
 import {PRESUMED_DATE_TYPE} from "../registers/types/date";
 import {describeCollection} from "../state/descriptions";
 import {collections} from "../state/network";
-import {traitsOf} from "../state/template";
 import {language, t} from "../texts";
 import "../texts/en/audit";
 import {givenLabels} from "../texts/format";
@@ -87,6 +86,5 @@ export function collectLogWording(): object {
       ...[...RIGHTS, ...CONTRACTS].flatMap((name) => withTopic(name, t.audit.parts)),
     ]),
     formats: toGlossary(byColumn(presumeFormat)),
-    titles: toGlossary(collections.value.map((name) => [name, traitsOf(name).title])),
   };
 }

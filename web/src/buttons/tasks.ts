@@ -3,7 +3,7 @@
 import {memberOf, textOf} from "../state/descriptions";
 import {readRecords} from "../state/records";
 import {linkToList} from "../state/router";
-import type {Task} from "../state/template";
+import type {Task} from "../state/tasks";
 import {t} from "../texts";
 import {readRun} from "./journal";
 import {BUTTONS} from "./store";

@@ -20,8 +20,6 @@ type ButtonProps = {
   replaces?: boolean;
 };
 
-export const describeSigning = (): string => (isInTerminal() ? t.changes.inTerminal : "");
-
 export function IssueButton({place, issue, disabled, replaces}: ButtonProps): VNode {
   const {texts} = place;
   const [step, setStep] = useState<"signing" | "saving">();
@@ -47,7 +45,7 @@ export function IssueButton({place, issue, disabled, replaces}: ButtonProps): VN
         {replaces ? texts.replace : texts.issue}
       </button>
       <p role="status">
-        {step && texts.issuing} {step === "signing" && describeSigning()}
+        {step && texts.issuing} {step === "signing" && isInTerminal() && t.changes.inTerminal}
       </p>
       <p class="error" role="alert">
         {refusal}

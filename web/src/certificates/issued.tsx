@@ -105,7 +105,6 @@ function One(props: Props): VNode {
       title,
       paper,
       fault,
-      buttons,
       aside,
     },
   } = props;
@@ -122,12 +121,7 @@ function One(props: Props): VNode {
         {state !== "withdrawn" && mayCall(kind.withdraw) && (
           <Button onClick={() => showDialog(<WithdrawSheet {...props} />)}>{texts.withdraw}</Button>
         )}
-        {paper && (
-          <>
-            {buttons}
-            <PrintButton isMain={status === "issued"} />
-          </>
-        )}
+        {paper && <PrintButton isMain={status === "issued"} />}
       </Heading>
       <StatusNote {...props} />
       <div class="split">

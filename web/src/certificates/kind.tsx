@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the pages need to know about a kind of certificate.  A contract can declare certificates of
-// its records, and the university has transcripts.
+// its records, and the template university has transcripts.
 import type {Row} from "jotchain/types";
 import type {ComponentChildren as Children, VNode} from "preact";
 import type {SitePlace} from "./site_place";
@@ -35,8 +35,7 @@ export type Opened = Row<Listed> & {
   fault?: string;
   /** Says what has changed if it is out of date, and offers to replace it. */
   correction?: VNode;
-  /** These appear only beside a paper. */
-  buttons?: Children;
+  /** It appears only beside a paper. */
   aside?: Children;
 };
 

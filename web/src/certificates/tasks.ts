@@ -5,7 +5,7 @@ import type {CheckPage} from "jotchain/api";
 import {type DeclaredCertificate, certificateKinds, titleOfKind} from "../state/certificates";
 import {looksAfterNode, mayCall} from "../state/network";
 import {linkTo} from "../state/router";
-import type {Task} from "../state/template";
+import type {Task} from "../state/tasks";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {readCheckPage} from "./check_page";

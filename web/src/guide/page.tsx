@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-// A short guide for clerks.  A template can add its own tasks.
+// A short guide for clerks.
 import {listCollections} from "../state/collections";
 import {listDescriptions, savedViews} from "../state/descriptions";
 import {hasRole, looksAfterNode, me, status, welcome} from "../state/network";
 import {linkTo} from "../state/router";
-import {type GuideTask, template} from "../state/template";
 import {t} from "../texts";
 import "../texts/en/guide";
 import "../texts/en/mail";
 import "../texts/en/transfer";
 import {Facts, Heading, Icon} from "../ui/basics";
 import {Badge} from "../widgets/values";
+
+type GuideTask = {icon: string; link: string; texts: string[]};
 
 const STATES = ["waiting", "saved", "alone", "refused"] as const;
 
@@ -35,7 +36,6 @@ function listTasks(): GuideTask[] {
       {icon: "paper", link, texts: t.transferGuide.folder}] : [],
     ...signed ? [{icon: "check", link: linkTo("records", signed.name), texts: tasks.signOff}] : [],
     {icon: "import", link: "#import", texts: tasks.import},
-    ...template.value.listGuideTasks?.() ?? [],
     {icon: "person", link, texts: tasks.request},
     ...hasRole("admin") ? [{icon: "columns", link: "#design", texts: tasks.design}] : [],
     ...hasRole("admin") && table ? [{icon: "function", link, texts: tasks.columns}] : [],

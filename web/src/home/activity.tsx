@@ -6,7 +6,6 @@ import {collections, isLoneOffice, showWalletName} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkTo, linkToRecord} from "../state/router";
 import {client} from "../state/session";
-import {findWords, template} from "../state/template";
 import {t} from "../texts";
 import {describeProtocolAction, formatTime, labelOf} from "../texts/format";
 import {Avatar} from "../ui/basics";
@@ -49,15 +48,14 @@ function joinRuns(transactions: TransactionSummary[]) {
 function linkToSubject(transaction: TransactionSummary) {
   const {height} = transaction;
   const record = findRecord(transaction);
-  return template.value.linkToActivity?.(transaction) ??
-    (record ? linkToRecord(record.collection, record.key)
-      : isLoneOffice.value ? "#change-log" : linkTo("network", "block", height));
+  return record ? linkToRecord(record.collection, record.key)
+    : isLoneOffice.value ? "#change-log" : linkTo("network", "block", height);
 }
 
 function describeCall(action: string) {
   const {verb, collection = ""} = describeAction(action) ?? {};
   if (verb) return t.home.didWith[verb](labelOf(collection));
-  return describeProtocolAction(action) ?? findWords("did", action) ?? t.home.used(labelOf(action));
+  return describeProtocolAction(action) ?? t.home.used(labelOf(action));
 }
 
 /** The node names only the first action of a transaction. */

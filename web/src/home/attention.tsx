@@ -11,7 +11,7 @@ import {
 import {describeWriteObstacle} from "../state/obstacle";
 import {useQuery} from "../state/query";
 import {linkTo} from "../state/router";
-import {type Counts, type Task, template} from "../state/template";
+import type {Task} from "../state/tasks";
 import {inbox, showWaiting, waitingViews} from "../state/waiting";
 import {t} from "../texts";
 import "../texts/en/attention";
@@ -49,11 +49,8 @@ const listViewTasks = (): Task[] => waitingViews.value.map((view) => ({
   text: asSentence(t.attention.waiting(view.count, showWaiting([view]))),
 }));
 
-/**
- * A template adds hooks, so this component needs another key while there is one.  With `isQuiet`,
- * it shows nothing if there is no task.
- */
-export function Attention({counts, isQuiet}: {counts: Counts; isQuiet: boolean}) {
+/** With `isQuiet`, it shows nothing if there is no task. */
+export function Attention({isQuiet}: {isQuiet: boolean}) {
   useEffect(() => void (inbox.value?.hasInbox() && notify([":inbox-count"])), []);
   const missed = useQuery([":status"], async () =>
     status.value.warnings && (await import("./safety")).listSiteTasks(), [!status.value.warnings]);
@@ -65,14 +62,13 @@ export function Attention({counts, isQuiet}: {counts: Counts; isQuiet: boolean})
   const runs = useQuery([], async (signal) => unfinished.length > 0
     ? (await import("../buttons/tasks")).listRunTasks(unfinished, signal) : [], [unfinished]);
   const tasks = [...runs.data ?? [], ...inbox.value?.listTasks() ?? [], ...listViewTasks(),
-    ...listNetworkTasks(), ...missed.data ?? [], ...certified.data ?? [],
-    ...template.value.useTasks?.(counts) ?? []];
+    ...listNetworkTasks(), ...missed.data ?? [], ...certified.data ?? []];
   const isRestored = !!status.value.restore && looksAfterNode();  // it has a list of its own
   if ((isQuiet || isRestored) && tasks.length === 0) return null;
   return <section>
     <h2>{t.home.attention}</h2>
     {tasks.length === 0 && <p class="under">{t.home.nothingToDo}</p>}
-    <ul class="todo">{tasks.map(({icon, title, text, link, action}) => <li key={link + title}
+    <ul class="todo">{tasks.map(({icon, title, text, link, action}) => <li key={link + title + text}
       class={link === "#network" ? "unprinted" : undefined}>
       <Icon name={icon}/>
       <div><strong>{title}</strong><p>{text}</p></div>

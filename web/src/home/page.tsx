@@ -8,7 +8,6 @@ import {listRecords} from "../state/records";
 import {readsSomeRows} from "../state/rights";
 import {linkTo} from "../state/router";
 import {client} from "../state/session";
-import {type Counts, template} from "../state/template";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {Button, Empty, Icon, Note} from "../ui/basics";
@@ -18,6 +17,8 @@ import {Activity} from "./activity";
 import type {OwnSections} from "./own_record";
 import {SearchButton} from "./search";
 
+/** The numbers of records, by collection. */
+type Counts = Map<string, number>;
 type CountProps = {collection: string; view?: string; own?: OwnSections};
 
 function ViewCount({collection, view, own}: CountProps) {
@@ -49,11 +50,9 @@ function Tables({counts, own}: {counts: Counts; own?: OwnSections}) {
 }
 
 function StartButtons() {
-  const {Starts} = template.value;
   const Adding = useQuery([], async () => me.value && import("./adding"), [!me.value]).data
     ?.AddingButtons;
   return <div class="buttons starts">
-    {Starts && <Starts/>}
     {Adding && <Adding tables={listOwnTables()}/>}
   </div>;
 }
@@ -69,9 +68,8 @@ export function Safety({part}: {part: "Isolation" | "Prompts" | "Problems" | "Up
 }
 
 /** A column of the key changes only when a row comes or goes. */
-const listSizeTopics = () => template.value.useTasks ? collections.value
-  : listOwnTables().filter(({name}) => !readsSomeRows(name))
-    .map(({name}) => isDeclared(name) ? `${name}.${describeCollection(name).key[0]}` : name);
+const listSizeTopics = () => listOwnTables().filter(({name}) => !readsSomeRows(name))
+  .map(({name}) => isDeclared(name) ? `${name}.${describeCollection(name).key[0]}` : name);
 
 export function HomePage() {
   const personal = useQuery(me.value ? [`wallets/${me.value.id}`, "epochs"] : [], async (signal) =>
@@ -90,8 +88,7 @@ export function HomePage() {
       <Note kind="lock" title={t.errors.signedOut} buttons={signIn}>{t.home.visitorAdvice}</Note>}
     {looksAfterNode() && <Safety part="Prompts"/>}
     <Loaded query={sizes}>{(counts) => <>
-      {Attention &&
-        <Attention key={!!template.value.useTasks} counts={counts} isQuiet={!!own?.sections.length}/>}
+      {Attention && <Attention isQuiet={!!own?.sections.length}/>}
       {looksAfterNode() && <Safety part="Problems"/>}
       {me.value && own?.sections}
       {hasRegister && isKnown && <Tables counts={counts} own={own}/>}

@@ -8,7 +8,7 @@ import {KeysPrompt, PublishingPrompt} from "../sharing/prompts";
 import {offlineSince} from "../state/events";
 import {looksAfterNode, me, members, status} from "../state/network";
 import {client} from "../state/session";
-import type {Task} from "../state/template";
+import type {Task} from "../state/tasks";
 import {t} from "../texts";
 import "../texts/en/invitation";
 import {formatList} from "../texts/format";

@@ -18,7 +18,6 @@ import {
   members,
   organisations,
 } from "../state/network";
-import {template} from "../state/template";
 import {t} from "../texts";
 import "../texts/en/members";
 import {capitalise, formatList, labelOf, spellRole} from "../texts/format";
@@ -51,7 +50,6 @@ export function labelRole(role: string) {
   if (kind) return titleOfKind(kind);
   const hasLabel =
     isImportant(role) ||
-    template.value.roles.includes(role) ||
     (isReading(role) && isDeclared(name));
   if (hasLabel) return labelOf(name);
   return textOf(memberOf(t.members.editors, role)) || spellRole(name);

@@ -29,7 +29,7 @@ import {UnsignedMark} from "./findings";
 import {SignOffCell} from "./sign_offs";
 
 export type TitledRow = Row<unknown> & {titles?: Titles};
-/** `column` is that of the register.  Templates and an undeclared key have none. */
+/** `column` is that of the register.  An undeclared key has none. */
 export type GridColumn = TableColumn<unknown> & {column?: Column};
 
 const storageKey = (collection: string): string =>

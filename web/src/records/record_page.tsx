@@ -205,13 +205,7 @@ function Record(props: Props & Found): VNode {
   const added = (exists && props.add?.({key: id, value, height})) || {};
   const {omitted = []} = added;
   const all = useOffers(record, exists ? value : undefined, omitted);
-  const offers = (all ?? []).flatMap((offer) =>
-    !added.correction || offer.step
-      ? offer
-      : offer.called.name === added.correction
-        ? {...offer, label: t.register.verbs.update}
-        : [],
-  );
+  const offers = all ?? [];
   const owner = isForeign(record) && findOwner(record);
   const usable = offers.filter(
     (offer) => isOffered(offer) && !offer.sign && !(offer.verb === "erase" && props.isErased),
@@ -299,12 +293,10 @@ function Record(props: Props & Found): VNode {
               <Unavailable offers={offers} record={record} />
             </ArrangedFacts>
             <SignOffs {...{record, columns, value, titles, offers}} signatures={props.signatures} />
-            {added.sections}
             {showLinked(links.filter((link) => !hasChoices(link)))}
           </div>
         )}
         <aside>
-          {added.aside}
           <History
             collection={collection}
             id={id}

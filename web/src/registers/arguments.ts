@@ -4,7 +4,6 @@ import type {RegisterType} from "jotchain/api";
 import type {LedgerFunction} from "jotchain/types";
 import {describeAction, hasOwnButton, memberOf, nameSkipAction} from "../state/descriptions";
 import {collections, isInternal, mayCall} from "../state/network";
-import {template} from "../state/template";
 import {NO_SCOPE, type Scope, rankIn} from "./scope";
 import {isSimple, partsOf, typeOfPart} from "./served_types";
 
@@ -17,7 +16,7 @@ export const REMOVE_FILES = "remove_files";
 export const isPresumedDate = (name: string, type: RegisterType, scope: Scope) =>
   !scope.isDescribed &&
   (type.presumed === "date" ||
-    (type.min === 10 && type.max === 10 && template.value.dates.includes(name)));
+    (type.min === 10 && type.max === 10 && name === "born"));
 
 /** Returns the collection whose keys a public value has. */
 export function findTarget(name: string, {kind, key, target}: RegisterType, scope: Scope) {

@@ -84,7 +84,7 @@ const listVersions = (scope: Scope, path: string[]): Labelled[] =>
 const chooseLabel = (versions: ({label: string} | undefined)[]): string | undefined =>
   versions.map((one) => one?.label.trim()).find(Boolean);
 
-/** Returns the label that a contract or the template gives. */
+/** Returns the label that a contract gives. */
 export const findGivenLabel = (scope: Scope, path: string[]): string | undefined =>
   chooseLabel(listVersions(scope, path)) ??
   givenLabels.value.get(`${scope.name}.${pathIn(scope, path)}`);

@@ -3,10 +3,9 @@
 import {hasStatus} from "jotchain/errors";
 import {fileDetails, isFile} from "jotchain/file_values";
 import type {ListOptions, Row} from "jotchain/types";
-import {describeCollection, isNumbered, itemsOf, memberOf, textOf} from "../state/descriptions";
+import {describeCollection, isNumbered, itemsOf, memberOf} from "../state/descriptions";
 import {nameOrganisation} from "../state/network";
 import {readRecords} from "../state/records";
-import {traitsOf} from "../state/template";
 import {t} from "../texts";
 import {titleOf} from "./arguments";
 import {type Column, isRevision, listColumns, listReferences} from "./columns";
@@ -65,8 +64,7 @@ export function makeTitle(
   titles?: Titles,
 ): string {
   const {singular, title} = describeCollection(collection);
-  const member = traitsOf(collection).title;
-  if (!singular) return (member ? textOf(memberOf(value, member)) : titleOf(value)) || key;
+  if (!singular) return titleOf(value) || key;
   const columns = listColumns(collection);
   const show = (name: string): string => {
     const shown = columns.find((one) => one.name === name);

@@ -6,7 +6,6 @@ import {isLoaded, welcome} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkTo, route} from "../state/router";
 import {walletId} from "../state/session";
-import {template} from "../state/template";
 import {showWaiting} from "../state/waiting";
 import {language, t} from "../texts";
 import {labelOf} from "../texts/format";
@@ -22,11 +21,11 @@ import {loadPageStyles} from "../ui/styles";
 /** A record of an unexpected shape can break one page, but not the application. */
 function Content({name, args}: {name: string; args: string[]}) {
   const [error] = useErrorBoundary(console.error);
-  const found = PAGES.get(name) ?? template.value.pages.get(name);
+  const found = PAGES.get(name);
   const page = useQuery([], async () => {
     const [loaded] = await Promise.all([found?.load(args), name !== "home" && loadPageStyles()]);
     return loaded ?? NotFound;
-  }, [!!found]);
+  });
   if (error) return <Note kind="bad" title={describeError(error)}/>;
   return <Loaded query={page}>{(Page) => <Page args={args}/>}</Loaded>;
 }

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The pages, by the first part of their address.  Most of them are loaded on demand.  A template
-// can add its own.
+// The pages, by the first part of their address.  Most of them are loaded on demand.
 import {HomePage} from "../home/page";
 import type {Page} from "../state/router";
 
@@ -36,6 +35,9 @@ export const PAGES = new Map<string, Page>([
   ["published", {load: async () => (await import("../sharing")).PublishedPage}],
   ["notarise", {load: async () => (await import("../notary/page")).loadNotaryPage()}],
   ["certified", {load: async () => (await import("../certificates/page")).loadCertifiedPage()}],
+  ["certificates", {load: async () =>
+    (await import("../transcripts")).loadTranscriptPage("certificates")}],
+  ["issue", {load: async () => (await import("../transcripts")).loadTranscriptPage("issue")}],
   ["documents", {load: async () => (await import("../documents/page")).loadDocumentsPage()}],
   ["buttons", {load: async () => (await import("../buttons/page")).loadButtonsPage()}],
   ["guide", {load: async () => (await import("../guide/page")).GuidePage}],

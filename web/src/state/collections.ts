@@ -3,26 +3,23 @@ import {labelOf, labelOfView} from "../texts/format";
 import {certificateKinds, isOfCertificate, titleOfKind} from "./certificates";
 import {contracts, describeCollection, isDeclared, savedViews} from "./descriptions";
 import {isOfEditor} from "./editors";
-import {collections, hasRole} from "./network";
+import {collections, hasRole, isUniversityHelper, isTranscriptTable} from "./network";
 import {concealedViews} from "./rights";
-import {addressOfList} from "./router";
-import {template, traitsOf} from "./template";
 
 /** The collections that the navigation offers.  `to` is the address of a list. */
 export function listCollections() {
-  const own = template.value.collections;
-  const iconOf = (name: string) => traitsOf(name).icon;
-  return [...new Set([...own.keys(), ...collections.value])]
+  return collections.value
     .filter((name) => !isOfEditor(name) && describeCollection(name).prominence !== "programs")
-    .filter((name) => isDeclared(name) || (own.has(name) ? iconOf(name) : !isOfCertificate(name)))
-    .map((name) => ({name, label: labelOf(name), icon: iconOf(name) ?? "table",
-      to: addressOfList(name), group: describeCollection(name).menu_group}));
+    .filter((name) => isDeclared(name) || !(isOfCertificate(name) || isUniversityHelper(name)))
+    .map((name) => ({name, label: labelOf(name), group: describeCollection(name).menu_group,
+      ...isTranscriptTable(name) ? {icon: "paper", to: [name]} : {icon: "table", to: ["records", name]}}));
 }
 
 export const hasNotary = () => contracts.value.some((one) => one.name === "notary" && !one.retired);
 
+/** The records of transcripts contain whole files. */
 export const listSearched = () =>
-  listCollections().filter(({name}) => !traitsOf(name).readableMembers);
+  listCollections().filter(({name}) => !isTranscriptTable(name));
 
 export const listCertificates = (collection: string) => certificateKinds.value
   .filter((kind) => kind.collection === collection)

@@ -9,11 +9,11 @@ import {formatNumber, labelOfView} from "../texts/format";
 import {contracts} from "./descriptions";
 import {describeError} from "./errors";
 import {keepRunning, notify} from "./events";
-import {listCorrectionTasks, listUpgradeTasks} from "./known_faults";
+import {listCorrectionTasks, listFunctionTasks, listUpgradeTasks} from "./known_faults";
 import {readableCollections, status} from "./network";
 import {linkTo} from "./router";
 import {client, walletId} from "./session";
-import type {Task} from "./template";
+import type {Task} from "./tasks";
 
 /** No event reports an entry, because all members would get it. */
 const CHECK_MS = 20_000;
@@ -50,6 +50,7 @@ function listEntryTasks(): Task[] {
 /** Home gets the tasks here for which the first page has no room. */
 export const listTasks = (): Task[] => [
   ...listCorrectionTasks(),
+  ...listFunctionTasks(),
   ...listUpgradeTasks(),
   ...listEntryTasks(),
 ];

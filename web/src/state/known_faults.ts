@@ -6,7 +6,7 @@ import {labelOf} from "../texts/format";
 import {contracts, isDeclared} from "./descriptions";
 import {hasRole, network} from "./network";
 import {linkTo} from "./router";
-import type {Task} from "./template";
+import type {Task} from "./tasks";
 
 export const listFaultNotices = (name: string): string[] =>
   network.value.contract_faults.flatMap(({contract, notice}) => (contract === name ? notice : []));
@@ -22,6 +22,17 @@ export const listUpgradeTasks = (): Task[] =>
     text: language.value === "en" ? notice : t.upgrade.advice,
     action: t.upgrade.start,
   }));
+
+/** The faults of single functions belong to no register, so only a command corrects them. */
+export const listFunctionTasks = (): Task[] =>
+  (hasRole("admin") ? network.value.contract_notices : [])
+    .filter((notice) => notice.includes("`jotchain contract upgrade`"))
+    .map((notice) => ({
+      icon: "warn",
+      link: "#network",
+      title: t.knownFaults.ofFunction,
+      text: language.value === "en" ? notice.replaceAll("`", "") : t.knownFaults.runUpgrade,
+    }));
 
 export const listCorrectionTasks = (): Task[] =>
   contracts.value

@@ -5,7 +5,6 @@ import type {Register} from "jotchain/api";
 import {language, t} from "../texts";
 import {givenLabels, inWords} from "../texts/format";
 import {contracts, describeAction, describeCollection, nameSkipAction} from "./descriptions";
-import {template} from "./template";
 
 /** The label of one record of a collection. */
 export function singularOf(collection: string, labels = givenLabels.value): string {
@@ -55,9 +54,8 @@ function listLabels({
 }
 
 effect(() => {
-  void language.value; // The words of the page and of the template depend on it.
-  givenLabels.value = new Map([
-    ...Object.entries(template.value.words?.().labels ?? {}),
-    ...contracts.value.toReversed().flatMap((contract) => [...listLabels(contract)]),
-  ]);
+  void language.value; // The words of the page depend on it.
+  givenLabels.value = new Map(
+    contracts.value.toReversed().flatMap((contract) => [...listLabels(contract)]),
+  );
 });

@@ -17,7 +17,6 @@ import "./labels";
 import {sortTables} from "./registers";
 import {listReadRules, loadRights, rights} from "./rights";
 import {client, walletId} from "./session";
-import {NO_TEMPLATE, type TemplateLoader, template} from "./template";
 
 export type Participant = {
   id: string; name: string;
@@ -110,9 +109,18 @@ export const listWaiting = (id?: string) =>
 export const listUnanswered = (id?: string) =>
   [...listUnconfirmed(id), ...listWaiting(id).filter(({confirmed}) => !confirmed)];
 export const findFunction = (name: string) => functions.value.find((one) => one.name === name);
+/** Whether the network has the contract for the transcripts of the template university. */
+export const hasTranscripts = () =>
+  !!findFunction("continue_certificate")?.collections.includes("certificates") &&
+  collections.value.includes("students");
+export const isTranscriptTable = (name: string) => name === "certificates" && hasTranscripts();
+/** These tables and functions of that template only serve other ones, so the page offers none. */
+export const isUniversityHelper = (name: string) => hasTranscripts() &&
+  ["certificate_logo", "certificate_site", "continue_certificate", "correct_enrolment_count",
+    "enrolled", "enrolment_counts", "record_publication", "set_certificate_logo"].includes(name);
 /** Programs call these functions as a part of other work. */
 export const isInternal = (name: string) =>
-  template.value.functions.get(name) === "internal" || isOfCertificate(name) || isOfEditor(name);
+  isUniversityHelper(name) || isOfCertificate(name) || isOfEditor(name);
 export const isContractProposed = (contract: string) =>
   attention.value.changes.some((change) => change.contracts?.some(({name}) => name === contract));
 
@@ -236,27 +244,24 @@ export async function requestContracts(language: string, signal?: AbortSignal) {
   return list.registers.toSorted((a, b) => b.height - a.height);
 }
 
-async function loadFunctions(loadTemplate: TemplateLoader): Promise<void> {
+async function loadFunctions(): Promise<void> {
   const code = labelLanguage.wanted;
   // A page that sees a new version of a contract must also have its functions, so it asks in turn.
   const renewed = isLoaded.peek() ? await requestContracts(code) : undefined;
   const [all, listed] = await Promise.all([client.functions(), renewed ?? requestContracts(code)]);
   // A function has the version of its contract, unless the next one came between the two requests.
   if (listed.some(({name, version}) => all.some((one) => one.contract?.name === name && one.version > version)))
-    return loadFunctions(loadTemplate);
-  // If the script of a template does not arrive, the pages for any register show its records.
-  const found = await loadTemplate(all, listed).catch(() => template.peek());
+    return loadFunctions();
   batch(() => {
     contracts.value = listed;
     labelLanguage.loaded.value = code;
     functions.value = all.map((one) =>
       ({...one, collections: one.collections.filter((name) => !isHiddenCollection(name))}));
-    template.value = found ?? NO_TEMPLATE;
   });
 }
 
 /** Loads everything that the pages need, and keeps it current until the result is called. */
-function followNetwork(loadTemplate: TemplateLoader) {
+function followNetwork() {
   const controller = new AbortController();
   const {signal} = controller;
   // The status comes first, so that its position is older than all else.
@@ -269,7 +274,7 @@ function followNetwork(loadTemplate: TemplateLoader) {
     return Promise.all([
       follow(["params", "functions"], signal,
         async () => network.value = await client.request("/v1/network")),
-      follow([":language", "functions", "epochs"], signal, () => loadFunctions(loadTemplate)),
+      follow([":language", "functions", "epochs"], signal, loadFunctions),
       follow([":members", "roles"], signal, loadMembers),
       follow([":rights", ":wallet", "roles", "functions", "epochs"], signal, loadRights),
     ]);
@@ -292,7 +297,7 @@ async function loadWelcome() {
 }
 
 /** Returns when the node has said whether its network is closed. */
-export async function loadNetwork(loadTemplate: TemplateLoader) {
+export async function loadNetwork() {
   // No event says that private values were copied, or have lost a copy.
   setInterval(() => {
     const isAlone = status.value?.attachments?.only_here || status.value?.private?.only_here;
@@ -305,5 +310,5 @@ export async function loadNetwork(loadTemplate: TemplateLoader) {
   effect(() => needsAll.value ? watch([":attention", "wallets"], () => notify([":requests"])) : undefined);
   effect(() => void (walletId.value && isLoaded.peek() && queueMicrotask(notify)));
   await follow([":status"], undefined, loadWelcome);
-  effect(() => isOutside.value ? undefined : untracked(() => followNetwork(loadTemplate)));
+  effect(() => isOutside.value ? undefined : untracked(followNetwork));
 }

@@ -5,7 +5,6 @@ import {signal} from "@preact/signals";
 import type {Invitation} from "jotchain/types";
 import type {ComponentType} from "preact";
 import {useLayoutEffect} from "preact/hooks";
-import {traitsOf} from "./template";
 
 export type PageProps = {args: string[]};
 
@@ -34,12 +33,8 @@ export const linkTo = (...parts: (string | number)[]) =>
   "#" + parts.map(encodeURIComponent).join("/");
 export const navigate = (link: string) => void (location.hash = link);
 
-export const addressOfList = (collection: string) =>
-  traitsOf(collection).icon ? [collection] : ["records", collection];
-/** The page that shows a record best. */
-export const linkToRecord = (collection: string, key: string) =>
-  linkTo(...addressOfList(collection), key);
-export const linkToList = (collection: string) => linkTo(...addressOfList(collection));
+export const linkToRecord = (collection: string, key: string) => linkTo("records", collection, key);
+export const linkToList = (collection: string) => linkTo("records", collection);
 
 export const linkToInvitation = ({organisation, post}: Invitation) =>
   linkTo("welcome", "join", organisation, ...post === "staff" ? [] : [post]);

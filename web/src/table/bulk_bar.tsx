@@ -2,7 +2,6 @@
 // The actions for the ticked rows.
 import type {VNode} from "preact";
 import {TickedButtons} from "../buttons/offers";
-import type {ListAdditions} from "../records/additions";
 import {openBulkAction} from "../records/bulk";
 import {reportFailure} from "../records/failure";
 import {readMatches} from "../records/matches";
@@ -25,9 +24,6 @@ import {readGroups} from "./groups";
 import {listTickedOutputs} from "./list_output";
 import {showWork} from "./work_status";
 import type {Worksheet} from "./worksheet";
-
-export const isOffered = ({offered}: ListAdditions, name: string): boolean =>
-  offered?.includes(name) ?? true;
 
 export function isAllTicked({rows, ticked: {value: ticked}}: Worksheet): boolean {
   const {total = 0, chunks} = rows.loaded.value ?? {};
@@ -75,12 +71,10 @@ function findIssuing(collection: string): TickedAction | undefined {
 }
 
 /** Returns the actions of the bar, and those of its menu. */
-function listActions(sheet: Worksheet, added: ListAdditions): TickedAction[][] {
+function listActions(sheet: Worksheet): TickedAction[][] {
   const {collection, ticked} = sheet;
   // A signer must see each record.
-  const offers = listOffers(collection).filter(
-    ({called, sign}) => !sign && isOffered(added, called.name),
-  );
+  const offers = listOffers(collection).filter(({sign}) => !sign);
   const toAction = (offer: Offer): TickedAction => ({
     label: offer.label,
     class: isDangerous(offer) ? "danger" : undefined,
@@ -101,7 +95,6 @@ function listActions(sheet: Worksheet, added: ListAdditions): TickedAction[][] {
   };
   return [
     [
-      ...(added.bulk?.(ticked.value.size) ?? []),
       ...listStepOffers(collection, listTicked(sheet)).map(toAction),
       ...offers.filter((offer) => !isDangerous(offer)).map(toAction),
       hasDocuments(collection) && documents,
@@ -110,12 +103,12 @@ function listActions(sheet: Worksheet, added: ListAdditions): TickedAction[][] {
       ...listTickedOutputs(sheet.list),
       findIssuing(collection),
       ...offers.filter(isDangerous).map(toAction),
-      me.value && isDeclared(collection) && !added.offered && erasure,
+      me.value && isDeclared(collection) && erasure,
     ],
   ].map((actions) => actions.flatMap((action) => action || []));
 }
 
-export function BulkBar({sheet, added}: {sheet: Worksheet; added: ListAdditions}): VNode | null {
+export function BulkBar({sheet}: {sheet: Worksheet}): VNode | null {
   const keys = sheet.ticked.value;
   const loaded = sheet.rows.loaded.value;
   if (!keys.size || !loaded) return null;
@@ -129,7 +122,7 @@ export function BulkBar({sheet, added}: {sheet: Worksheet; added: ListAdditions}
       (async (options) =>
         (await readGroups({...loaded.list, options})).groups.map(({where}) => where)),
   };
-  const [inBar, inMenu] = listActions(sheet, added).map((actions) =>
+  const [inBar, inMenu] = listActions(sheet).map((actions) =>
     actions.map((action) => <TickedButton key={action.label} ticked={ticked} {...action} />),
   );
   return (

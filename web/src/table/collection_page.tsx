@@ -6,7 +6,6 @@ import {useLayoutEffect, useMemo, useRef} from "preact/hooks";
 import {UnfinishedRuns} from "../buttons/offers";
 import {ConversionNote} from "../designer/conversion/conversion_note";
 import {RetiringNote} from "../designer/retiring/buttons";
-import type {ListAdditions} from "../records/additions";
 import {
   ColumnsSheet,
   type GridColumn,
@@ -59,29 +58,20 @@ import {findTotals} from "./totals";
 import {WorkStatus} from "./work_status";
 import {type Worksheet, isPhone, worksheetOf} from "./worksheet";
 
-type Props = {
-  collection: string;
-  columns: Column[];
-  added: ListAdditions;
-  view?: RegisterView;
-  own?: OwnView;
-};
+type Props = {collection: string; columns: Column[]; view?: RegisterView; own?: OwnView};
 type Change = (part: Partial<View>) => void;
 
 /** An address or a new version of the contract can lack what the user has chosen. */
 function makeList(
-  {collection, columns, added, view, own}: Props,
+  {collection, columns, view, own}: Props,
   chosen: View,
   kept: KeptTitles,
 ): ShownList {
   const usual = makeColumns(collection, columns, {shown: chosen.columns});
-  const gridColumns: GridColumn[] = [
-    ...(isPhone.value && !chosen.columns ? putTitleLast(collection, usual) : usual),
-    ...(added.columns ?? []),
-  ];
+  const gridColumns: GridColumn[] =
+    isPhone.value && !chosen.columns ? putTitleLast(collection, usual) : usual;
   const {filters} = chosen;
   const sortable = [
-    added.sort,
     isHiddenColumn(columns, view?.sort.replace(/^-/, "")) ? undefined : view?.sort,
     ...gridColumns.map(({sort}) => sort),
     ...listGroupings(columns).map(({name}) => name),
@@ -106,10 +96,7 @@ function makeList(
       gridColumns.flatMap(({column}) => column ?? []),
       chosen.totals,
     ),
-    extend: async (rows, signal) =>
-      addTitles(columns, (await added.extend?.(rows, signal)) ?? rows, signal, {
-        kept: kept.current,
-      }),
+    extend: (rows, signal) => addTitles(columns, rows, signal, {kept: kept.current}),
   };
 }
 
@@ -254,30 +241,29 @@ function Tools({sheet, list, q, change, showColumns, isPlain, children}: ToolsPr
   );
 }
 
-function findUsualView({columns, added, view, own}: Props): View {
+function findUsualView({columns, view, own}: Props): View {
   if (own) return readOwnView(own, columns);
   return {
     ...FIRST_VIEW,
-    sort: view?.sort ?? added.sort ?? "",
+    sort: view?.sort ?? "",
     group: view?.group ?? "",
     columns: view?.columns.length ? view.columns : undefined,
   };
 }
 
 export function CollectionPage(given: Props): VNode {
-  const {collection, added, view, own} = given;
-  const columns = given.columns.filter(({name}) => !added.omitted?.includes(name));
+  const {collection, columns, view, own} = given;
   const id = own
     ? addressOfOwnView(own).join("/")
     : view
       ? `${collection}/${view.name}`
       : collection;
   useForgetting(id, own);
-  const [chosen, lostFilters] = useView(id, findUsualView({...given, columns}), columns);
+  const [chosen, lostFilters] = useView(id, findUsualView(given), columns);
   const change: Change = (part) => setView(id, {...(views.value.get(id) ?? chosen), ...part});
   const sheet = worksheetOf(id, collection);
   void rights.value; // They say which cells of the list are open.
-  const list = (sheet.list = makeList({...given, columns}, chosen, useKeptTitles(columns)));
+  const list = (sheet.list = makeList(given, chosen, useKeptTitles(columns)));
   useNewColumns(list, chosen, change);
   function showColumns(columnNames: string[]): void {
     if (!view && !own) rememberColumns(collection, columns, columnNames);
@@ -291,7 +277,6 @@ export function CollectionPage(given: Props): VNode {
       ...columns.flatMap(({target}) => target ?? []),
       ...listDerivedTopics(collection),
       ...listTitleTopics(columns),
-      ...(added.topics ?? []),
     ]),
   ];
   const isCurrent = useRows(sheet, list, topics);
@@ -319,7 +304,7 @@ export function CollectionPage(given: Props): VNode {
         under={comment && <bdi>{comment}</bdi>}
         back={view || own ? [linkToList(collection), labelOf(collection)] : undefined}
       >
-        <HeadButtons {...{list, added, own}} />
+        <HeadButtons {...{list, own}} />
       </Heading>
       {columns.some(isStoredPrivately) && <ReadingNote collection={collection} />}
       <ConversionNote collection={collection} />
@@ -374,7 +359,6 @@ export function CollectionPage(given: Props): VNode {
         {loaded && (
           <Grid
             {...{sheet, list, totals}}
-            isTall={added.isTall}
             sorting={{
               sort: sort.replace(/^(-?)key$/, "$1"),
               onSort: (next) => change({sort: next}),
@@ -390,7 +374,7 @@ export function CollectionPage(given: Props): VNode {
               )
             }
           >
-            <BulkBar sheet={sheet} added={added} />
+            <BulkBar sheet={sheet} />
           </Grid>
         )}
       </div>

@@ -49,7 +49,6 @@ type GridProps = HeaderProps &
   TotalsProps & {
     sheet: Worksheet;
     list: ShownList;
-    isTall?: boolean;
     /** These are shown below the last line, and below the grid. */
     empty: Children;
     children: Children;
@@ -140,7 +139,7 @@ export function Grid({sheet, list, sorting, totals, onTotal, ...props}: GridProp
     <>
       <div
         ref={scroller}
-        class={`scroller cells ${props.isTall ? "tall" : ""}`}
+        class="scroller cells"
         data-summary={columns.summary.length > 0 ? "" : undefined}
         data-low={at.line - viewport.first > Math.max(6, viewport.count / 2) ? "" : undefined}
       >

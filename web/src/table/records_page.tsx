@@ -6,7 +6,7 @@ import type {Row} from "jotchain/types";
 import {useLayoutEffect} from "preact/hooks";
 import {RecordButtons} from "../buttons/offers";
 import {useFacultyParts} from "../faculty";
-import type {ListAdditions, RecordAdditions} from "../records/additions";
+import type {RecordAdditions} from "../records/additions";
 import {isHiddenColumn} from "../records/filters";
 import {ReadingNote} from "../records/reading_note";
 import {RecordPage} from "../records/record_page";
@@ -28,20 +28,15 @@ import {Heading, NotFound} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {CollectionPage} from "./collection_page";
 
-type RecordsProps<V> = {
-  collection: string; id?: string; view?: RegisterView; own?: OwnView;
-  /** A template knows the type of its records. */
-  list?: ListAdditions<V>; record?: (row: Row<V>) => RecordAdditions;
-};
+type RecordsProps = {collection: string; id?: string; view?: RegisterView; own?: OwnView};
 
 /** Without `id`, it shows the list. */
-export function Records<V>(props: RecordsProps<V>) {
-  const {collection, id, view, own, list = {}, record} = props as RecordsProps<unknown>;
+function Records({collection, id, view, own}: RecordsProps) {
   useLayoutEffect(() => void (lastTable.name = collection));
   const query = useQuery([isDeclared(collection) ? "epochs" : collection], () => client.collections(), [collection]);
   const faculty = useFacultyParts(collection, id);
   function add(row: Row<unknown>): RecordAdditions {
-    const added = (record ?? faculty.data?.record)?.(row);
+    const added = faculty.data?.record?.(row);
     return {...added, buttons: <>{added?.buttons}<RecordButtons {...{collection, row}}/></>};
   }
   if (!faculty.data) return <Loaded query={faculty}>{() => null}</Loaded>;
@@ -56,7 +51,7 @@ export function Records<V>(props: RecordsProps<V>) {
         under={t.grid.views.needsPrivate}/>
       <ReadingNote collection={collection}/>
     </>;
-    return id === undefined ? <CollectionPage {...{collection, columns, view, own}} added={list}/>
+    return id === undefined ? <CollectionPage {...{collection, columns, view, own}}/>
       : <RecordPage {...{collection, id, columns, listed}} add={add}/>;
   }}</Loaded>;
 }

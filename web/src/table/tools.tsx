@@ -7,7 +7,6 @@ import {openCall} from "../forms/call";
 import {findCreate} from "../forms/revisions";
 import {findImport} from "../import/targets";
 import {listAdding} from "../records/actions";
-import type {ListAdditions} from "../records/additions";
 import {AsOfButton} from "../records/days";
 import {reportFailure} from "../records/failure";
 import {StatementButton} from "../records/statement";
@@ -26,7 +25,6 @@ import {Button} from "../ui/basics";
 import {readShortcut} from "../ui/keyboard";
 import {Menu} from "../ui/menu";
 import {openDialog} from "../widgets/dialog";
-import {isOffered} from "./bulk_bar";
 import {listGroupings} from "./groups";
 import {isInIdleField} from "./input_method";
 import {hasCommandKey} from "./keys";
@@ -66,12 +64,12 @@ function openButtons({collection, view, filters}: ShownList): void {
   navigate(linkTo("buttons", collection));
 }
 
-type HeadProps = {list: ShownList; added: ListAdditions; own?: OwnView};
+type HeadProps = {list: ShownList; own?: OwnView};
 
-export function HeadButtons({list, added, own}: HeadProps): VNode {
+export function HeadButtons({list, own}: HeadProps): VNode {
   const {collection} = list;
   const {singular, contract} = describeCollection(collection);
-  const adding = listAdding(collection).filter(({name}) => mayCall(name) && isOffered(added, name));
+  const adding = listAdding(collection).filter(({name}) => mayCall(name));
   const create = adding.find((called) => called === findCreate(collection));
   const main = create ?? (adding.length === 1 ? adding[0] : undefined);
   const imported = singular && findImport(collection);
@@ -149,7 +147,6 @@ export function HeadButtons({list, added, own}: HeadProps): VNode {
           </Button>
         ),
       )}
-      {added.buttons}
     </>
   );
 }

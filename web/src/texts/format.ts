@@ -23,7 +23,7 @@ export const showDirections = (text: string) => text.replace(DIRECTIONS, escapeC
 export const withoutDirections = (text: string) => text.replace(DIRECTIONS, "");
 
 export const capitalise = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
-/** The labels of the contracts and the template, in the chosen language. */
+/** The labels of the contracts, in the chosen language. */
 export const givenLabels = signal(new Map<string, string>());
 export const inWords = (name: string) => Object.hasOwn(t.labels, name) ? t.labels[name]
   : capitalise(name.replaceAll("_", " ").replace(/^(staff|organisation|contract)\./, "$1: "));

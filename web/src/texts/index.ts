@@ -42,7 +42,7 @@ export type Texts = BackupTexts & ColumnTexts & IncidentTexts & RetiringTexts & 
   CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & RightTexts &
   ImportTexts & SetupTexts & ChangeWarningTexts & GuideTexts & LostTexts & NetworkTexts &
   AuditTexts & GridTexts & MailTexts & StatementTexts & {nodeSentences?: NodeSentences};
-/** A template declares its own texts as members of this. */
+/** A folder that loads its own texts declares them as members of this. */
 export interface TemplateTexts {}
 const en = english as Texts;
 
@@ -72,7 +72,7 @@ export async function chooseLanguage(code?: string) {
   language.value = document.documentElement.lang = chosen.code;
 }
 
-/** Adds the texts of a template, also to each language that the user chooses later. */
+/** Adds the texts of a folder, also to each language that the user chooses later. */
 export async function addTexts(load: (language: string) => Promise<object>) {
   additions.add(load);
   for (const chosen of LANGUAGES)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** All kinds of certificate have these.  The university replaces some of them. */
+/** All kinds of certificate have these.  Transcripts replace some of them. */
 export const common = {
   certificate: "Certificate",
   states: {

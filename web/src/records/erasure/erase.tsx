@@ -8,9 +8,8 @@ import {ErasureEffects} from "../../forms/erasure_effects";
 import {Reason, ReasonField} from "../../forms/reason";
 import {isOfCertificate} from "../../state/certificates";
 import {describeAction} from "../../state/descriptions";
-import {findFunction, mayCall} from "../../state/network";
+import {findFunction, isTranscriptTable, mayCall} from "../../state/network";
 import {useQuery} from "../../state/query";
-import {findWords, traitsOf} from "../../state/template";
 import {t} from "../../texts";
 import "../../texts/en/forms";
 import "../../texts/en/retiring";
@@ -144,8 +143,8 @@ function PlanSheet({id, name, records, orphans, gaps, onErased}: Props & Plan): 
       {orphanTicks}
     </Sheet>;
   const doubtful = erasures.filter(({record}, index) => record.doubt && !ticks[index]).length;
-  const warning = erasures.map(({record: {collection}}) =>
-    traitsOf(collection).icon && findWords("erasureWarnings", collection)).find(Boolean);
+  const withdraws = erasures.some(({action, record}) =>
+    isOfCertificate(action.action) || isTranscriptTable(record.collection));
   return <Sheet title={t.records.eraseTitle(name)} action={t.records.eraseTicked} isDangerous
     onSubmit={submit}>
     <BulkProgress monitor={monitor}/>
@@ -154,8 +153,7 @@ function PlanSheet({id, name, records, orphans, gaps, onErased}: Props & Plan): 
     <RecordCounts records={[...new Set(chosen.map(({record}) => record))]}/>
     <p>{t.records.eraseEffect(deletionDay(Date.now() / 1000))}</p>
     <ErasureEffects collections={declared.map(({record}) => record.collection)}/>
-    {warning && <p>{warning}</p>}
-    {erasures.some(({action}) => isOfCertificate(action.action)) && <p>{t.records.withdraws}</p>}
+    {withdraws && <p>{t.records.withdraws}</p>}
     {remarks}
     <ReasonField reason={reason}/>
     {erasures.length > 0 && <fieldset class="after">

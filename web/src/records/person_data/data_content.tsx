@@ -10,7 +10,7 @@ import {applyStates} from "../../state/cells";
 import {isOfCertificate} from "../../state/certificates";
 import {isDeclared} from "../../state/descriptions";
 import {hasInbox} from "../../state/inbox";
-import {traitsOf} from "../../state/template";
+import {isTranscriptTable} from "../../state/network";
 import {t} from "../../texts";
 import "../../texts/en/forms";
 import "../../texts/en/inbox";
@@ -21,6 +21,8 @@ import type {ReferenceSearch, Referrer} from "../references";
 
 /** Its `link` is the key to the published certificate. */
 const CERTIFICATE_MEMBERS = ["record", "members", "state", "expires"];
+/** The other members contain whole files. */
+const TRANSCRIPT_MEMBERS = ["courses", "shows", "state"];
 
 export function listShown(
   {collection, value, ...states}: CellStates & {collection: string; value: unknown},
@@ -29,7 +31,9 @@ export function listShown(
   const scope = scopeOfCollection(collection);
   const only = isOfCertificate(collection)
     ? CERTIFICATE_MEMBERS
-    : traitsOf(collection).readableMembers;
+    : isTranscriptTable(collection)
+      ? TRANSCRIPT_MEMBERS
+      : undefined;
   const values = membersOf(applyStates(value, states));
   const columns = listColumns(collection, collections);
   return listParts({parts: columns, scope, path: []}, Object.fromEntries(values))

@@ -16,7 +16,6 @@ import {
 import {functions, mayCall, members} from "../../state/network";
 import {listAllRecords, readRecords} from "../../state/records";
 import {client, walletId} from "../../state/session";
-import {template} from "../../state/template";
 import {listErasable, makeCallFor} from "../actions";
 import {keepsPrivateValues} from "../erasure/fates";
 import {readVersions} from "../history";
@@ -82,12 +81,14 @@ async function searchCollection(person: RecordName, collection: string, signal: 
     doubt: rateReference(person, collection, row) === "certain" ? undefined : "possible"}));
 }
 
-/** An action must not only move private values, and must not erase records of other people. */
+/** An action must not only move records or values, and must not erase records of other people. */
 function erases({status, ...outcome}: Outcome, record: Related, all: Related[]) {
   const changes = outcome.changes.filter(({collection}) => !isHiddenCollection(collection));
   const remaining = findDigests(changes.map(({after}) => after));
-  const erased = changes.filter(({before, after}) => findDigests(before).length
-    ? findDigests(before).some((digest) => !remaining.includes(digest)) : after === undefined)
+  const added = changes.filter(({before}) => before === undefined).map(({key}) => key);
+  const erased = changes.filter(({key, before, after}) => findDigests(before).length
+    ? findDigests(before).some((digest) => !remaining.includes(digest))
+    : after === undefined && !added.includes(key))
     .map(({collection, key}) =>
       all.find((one) => one.collection === collection && one.key === key));
   return status === "applied" && erased.includes(record) &&
@@ -137,7 +138,7 @@ async function addErasures(called: LedgerFunction, all: Related[], signal: Abort
   const wallet = findCaller(called);
   const {verb} = describeAction(called.name) ?? {};
   // A declared record loses its private values here.  Its own page deletes it as a whole.
-  if ((verb && verb !== "erase") || template.value.functions.get(called.name) === "moving") return;
+  if (verb && verb !== "erase") return;
   const calls = all.flatMap((record) => {
     const isPointless = verb === "erase" ? !record.hasValues : record.isDeleted;
     const action =

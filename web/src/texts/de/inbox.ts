@@ -6,6 +6,8 @@ const texts: InboxTexts = {
     title: (register) => `Das Register ${register} hat bekannte Fehler`,
     advice: "Eine neue Version behebt sie. Ihre Spalten und Einträge bleiben.",
     change: "Register ändern",
+    ofFunction: "Eine Funktion hat einen bekannten Fehler",
+    runUpgrade: "Ein Admin behebt ihn mit „jotchain contract upgrade“.",
   },
   upgrade: {
     title: (register) => `Das Register ${register} lässt sich aktualisieren`,

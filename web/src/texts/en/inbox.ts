@@ -7,6 +7,8 @@ const texts = {
     title: (register: string): string => `The register ${register} has known faults`,
     advice: "A new version corrects them, and keeps your columns and records.",
     change: "Change the register",
+    ofFunction: "A function has a known fault",
+    runUpgrade: "An admin corrects it with “jotchain contract upgrade”.",
   },
   upgrade: {
     title: (register: string): string => `The register ${register} can be upgraded`,

@@ -3,21 +3,20 @@
 import {NotFinalError, TerminalSigner} from "jotchain";
 import {createCertificate} from "jotchain/certificates";
 import type {CertificateRequest} from "jotchain/types";
-import {numberOf} from "../../certificates/rows";
-import {findChange} from "../../state/change_list";
-import {type Change, save} from "../../state/changes";
-import {finalHeight} from "../../state/network";
-import {useQuery} from "../../state/query";
-import {listAllRecords, readRecord, readRecords} from "../../state/records";
-import {linkTo} from "../../state/router";
-import {client} from "../../state/session";
-import {requireTokenSigner} from "../../state/signer";
-import {t} from "../../texts";
-import "../texts/en_pages";
+import {numberOf} from "../certificates/rows";
+import {findChange} from "../state/change_list";
+import {type Change, save} from "../state/changes";
+import {finalHeight} from "../state/network";
+import {useQuery} from "../state/query";
+import {listAllRecords, readRecord, readRecords} from "../state/records";
+import {linkTo} from "../state/router";
+import {client} from "../state/session";
+import {requireTokenSigner} from "../state/signer";
+import {t} from "../texts";
 import {SITE, readSite} from "./status";
 
 /** Returns what a certificate of this student can say, or null if there is no such student. */
-export async function readSources(id: string) {
+async function readSources(id: string) {
   const [site, student, rows] = await Promise.all([readSite(),
     readRecord<{name: unknown; department: string}>("students", id),
     listAllRecords<{course: string; grade: unknown}>("grades", {where: {student: id}})]);
@@ -46,14 +45,14 @@ export function describeDelay({student, height, siteHeight, grades}: Sources, co
     changedAt <= finalHeight.value && findChange(collection, key)?.state.value !== "waiting";
   const chosen = grades.filter(({course}) => courses?.includes(course) ?? true);
   const open = chosen.find((grade) => !isFinal("grades", grade.key, grade.height));
-  const texts = t.certificates;
+  const texts = t.transcripts;
   if (open) return texts.notFinal(texts.gradeIn(open.name));
   if (!isFinal("students", student.id, height)) return texts.notFinal(texts.studentRecord);
   return siteHeight > finalHeight.value ? texts.notFinal(texts.siteAddress) : "";
 }
 
 function explainDelay(error: unknown): never {
-  const {notFinal, otherSource} = t.certificates;
+  const {notFinal, otherSource} = t.transcripts;
   throw error instanceof NotFinalError ? new Error(notFinal(otherSource)) : error;
 }
 
@@ -71,7 +70,7 @@ export async function issue(request: CertificateRequest) {
   }
   const {id, transactions} =
     await createCertificate(client, requireTokenSigner(), request).catch(explainDelay);
-  const description = {title: `${t.certificates.certificate} ${numberOf(id)}`,
+  const description = {title: `${t.transcripts.certificate} ${numberOf(id)}`,
     link: linkTo("certificates", id), records: [{collection: "certificates", key: id}]};
   const changes = [];
   for (const actions of transactions) changes.push(await save(actions, description));

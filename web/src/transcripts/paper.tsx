@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // A certificate as it is printed.
 import type {CertificateFacts} from "jotchain/types";
-import {PaperFrame} from "../../certificates/paper";
-import {t} from "../../texts";
-import "../texts/en_pages";
+import {PaperFrame} from "../certificates/paper";
+import {t} from "../texts";
 import {findPlace, titleOf} from "./status";
 
 /** A certificate whose credential was verified. */
@@ -13,7 +12,7 @@ type Content = Pick<CertificateFacts, "site" | "student" | "grades" | "gradesRec
 const ONE_COLUMN_MAX = 12;
 
 const GradeTable = ({grades}: Pick<Content, "grades">) => <table>
-  <thead><tr><th>{t.certificates.course}</th><th>{t.certificates.grade}</th></tr></thead>
+  <thead><tr><th>{t.transcripts.course}</th><th>{t.transcripts.grade}</th></tr></thead>
   <tbody>{grades.map(({course, name, grade}) =>
     <tr key={course}>
       <th scope="row"><bdi class="course">{course}</bdi> <bdi>{name}</bdi></th>
@@ -32,7 +31,7 @@ export function Paper({content, issued}: {content: Content; issued?: Verified}) 
   return <PaperFrame place={findPlace()} site={site} seed={student.id} isLong={isLong} issue={issue}
     title={titleOf(grades.length === gradesRecorded)}>
     <p class="big"><bdi>{student.name}</bdi></p>
-    <p><bdi>{t.certificates.student(student.id)}</bdi> · <bdi>{student.department}</bdi></p>
+    <p><bdi>{t.transcripts.student(student.id)}</bdi> · <bdi>{student.department}</bdi></p>
     <div class="results">{columns.map((some) => <GradeTable grades={some}/>)}</div>
   </PaperFrame>;
 }

@@ -1,21 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-// #issue/STUDENT prepares one certificate.  With several students, each gets a transcript.
+// #issue/STUDENT prepares one certificate.
 import {useState} from "preact/hooks";
-import {DraftPage, IssueButton} from "../../certificates/issue";
-import {Locked} from "../../certificates/list";
-import {collections} from "../../state/network";
-import {type PageProps, linkTo} from "../../state/router";
-import {t} from "../../texts";
-import "../texts/en_pages";
-import {Button, Empty, NotFound, Note} from "../../ui/basics";
-import {Loaded} from "../../widgets/loaded";
-import {HeightBadge} from "../../widgets/values";
+import {DraftPage, IssueButton} from "../certificates/issue";
+import {Locked} from "../certificates/list";
+import {type PageProps, linkToRecord} from "../state/router";
+import {t} from "../texts";
+import {Button, Empty, NotFound, Note} from "../ui/basics";
+import {Loaded} from "../widgets/loaded";
+import {HeightBadge} from "../widgets/values";
 import {type Sources, canCertify, describeDelay, issue, useSources} from "./issuing";
-import {mayIssue, mayReadCertificates} from "./notices";
 import {describeKind} from "./page";
 import {Paper} from "./paper";
-import {findPlace} from "./status";
-import {Transcripts} from "./transcripts";
+import {findHiddenSource, findPlace, mayIssue} from "./status";
 
 type ChoiceProps = Pick<Sources, "grades"> &
   {chosen: string[]; onChange: (courses: string[]) => void};
@@ -25,10 +21,10 @@ function GradeChoice({grades, chosen, onChange}: ChoiceProps) {
     chosen.includes(course) ? chosen.filter((other) => other !== course) : [...chosen, course]);
   const chooseAll = () => onChange(grades.map(({course}) => course));
   return <fieldset>
-    <legend>{t.certificates.whichGrades}</legend>
+    <legend>{t.transcripts.whichGrades}</legend>
     <div class="buttons">
-      <Button onClick={chooseAll}>{t.certificates.all}</Button>
-      <Button onClick={() => onChange([])}>{t.certificates.none}</Button>
+      <Button onClick={chooseAll}>{t.transcripts.all}</Button>
+      <Button onClick={() => onChange([])}>{t.transcripts.none}</Button>
     </div>
     <div class="courses">{grades.map(({course, name, height}) =>
       <label key={course} class="tickbox">
@@ -36,14 +32,14 @@ function GradeChoice({grades, chosen, onChange}: ChoiceProps) {
         {name} <HeightBadge height={height}/>
       </label>)}
     </div>
-    <p class="hint">{t.certificates.onlyThese}</p>
+    <p class="hint">{t.transcripts.onlyThese}</p>
   </fieldset>;
 }
 
 function Draft({sources}: {sources: Sources}) {
   const {site, student, grades: all} = sources;
   const [ticked, setTicked] = useState<string[]>();
-  const [texts, place] = [t.certificates, findPlace()];
+  const [texts, place] = [t.transcripts, findPlace()];
   const grades = all.filter(({course}) => ticked?.includes(course) ?? true);
   const courses = grades.map(({course}) => course);
   const delay = describeDelay(sources, courses);
@@ -52,7 +48,7 @@ function Draft({sources}: {sources: Sources}) {
     ? <Empty icon="paper" title={texts.nothing}>{texts.needsGrade}</Empty>
     : <div role="status">{delay && <Note kind="warn" title={delay}/>}</div>;
   return <DraftPage place={place} hasSite={!!site} notes={notes}
-    back={[linkTo("students", student.id), student.name || student.id]}
+    back={[linkToRecord("students", student.id), student.name || student.id]}
     paper={canCertify(sources) &&
       <Paper content={{site: issuer, student, grades, gradesRecorded: all.length}}/>}>
     <GradeChoice grades={all} chosen={courses} onChange={setTicked}/>
@@ -66,11 +62,10 @@ const NewCertificate = ({id}: {id: string}) => <Loaded query={useSources(id)}>
 </Loaded>;
 
 export function IssuePage({args}: PageProps) {
-  if (args.length === 0 || !collections.value.includes("certificates")) return <NotFound/>;
-  if (!mayReadCertificates()) return <Locked kind={describeKind()}/>;
-  if (!mayIssue()) return <Locked kind={describeKind()} reason={t.certificates.mayNotIssue}>
+  if (args.length !== 1) return <NotFound/>;
+  if (findHiddenSource()) return <Locked kind={describeKind()}/>;
+  if (!mayIssue()) return <Locked kind={describeKind()} reason={t.transcripts.mayNotIssue}>
     {t.errors.missing_role}
   </Locked>;
-  if (args.length === 1) return <NewCertificate id={args[0]}/>;
-  return <Transcripts students={[...new Set(args)]}/>;
+  return <NewCertificate id={args[0]}/>;
 }

@@ -5,27 +5,24 @@ import {VerificationError} from "jotchain";
 import {isPublished} from "jotchain/certificate_status";
 import {openCertificate} from "jotchain/certificates";
 import type {CertificateRecord, Correction} from "jotchain/types";
-import {IssueButton} from "../../certificates/issue";
-import type {Kind, Opened} from "../../certificates/kind";
-import {CertificatePages} from "../../certificates/list";
-import {collections} from "../../state/network";
-import {readRecords} from "../../state/records";
-import type {PageProps} from "../../state/router";
-import {client} from "../../state/session";
-import {t} from "../../texts";
-import {labelOf} from "../../texts/format";
-import {Button, NotFound, Note} from "../../ui/basics";
-import "../texts/en_pages";
-import {saveFile, savePicture} from "./files";
+import type {VNode} from "preact";
+import {IssueButton} from "../certificates/issue";
+import type {Kind, Opened} from "../certificates/kind";
+import {CertificatePages} from "../certificates/list";
+import {readRecords} from "../state/records";
+import type {PageProps} from "../state/router";
+import {client} from "../state/session";
+import {t} from "../texts";
+import {labelOf} from "../texts/format";
+import {Note} from "../ui/basics";
 import {describeDelay, issue, useSources} from "./issuing";
-import {SOURCES, findHiddenSource, mayIssue} from "./notices";
 import {Paper, type Verified} from "./paper";
-import {type Certificate, SITE, addStatus, findPlace, readSite} from "./status";
+import {type Certificate, SITE, SOURCES, addStatus, findHiddenSource, findPlace, mayIssue, readSite} from "./status";
 
 /** A transcript is replaced by one with all present grades, and others keep their courses. */
 function ReplaceNote({value, verified}: {value: Certificate; verified?: Verified}) {
   const {id, student, courses, transcript, corrections} = value;
-  const texts = t.certificates;
+  const texts = t.transcripts;
   const {data: sources} = useSources(student);
   const request = {student, courses: transcript ? undefined : courses, replaces: id};
   const delay = sources && describeDelay(sources, request.courses);
@@ -45,17 +42,11 @@ function ReplaceNote({value, verified}: {value: Certificate; verified?: Verified
 
 /** A certificate that does not verify still has a page, so that it can be withdrawn. */
 async function verify(value: Certificate): Promise<Partial<Opened>> {
-  const texts = t.certificates;
   if (value.status === "rejected") return {};
   try {
     const verified = await openCertificate(client, value);
     return {correction: <ReplaceNote value={value} verified={verified}/>, ...verified && {
       paper: <Paper key={value.id} content={verified.facts} issued={verified}/>,
-      buttons: <>
-        <Button icon="export" onClick={() => saveFile(verified)}>{texts.saveFile}</Button>
-        <Button icon="export" onClick={() => savePicture(verified)}>{texts.savePicture}</Button>
-      </>,
-      aside: <section><h2>{texts.othersSee}</h2><p class="under">{texts.codeLeads}</p></section>,
     }};
   } catch (error) {
     if (!(error instanceof VerificationError)) throw error;
@@ -79,12 +70,11 @@ async function open(ids: string[], signal: AbortSignal) {
 }
 
 export const describeKind = (): Kind<CertificateRecord> => ({
-  place: findPlace(), title: labelOf("certificates"), howToIssue: t.certificates.howToIssue,
+  place: findPlace(), title: t.transcripts.title, howToIssue: t.transcripts.howToIssue,
   issued: "certificates", certified: "students", withdraw: "withdraw_certificate",
   topics: [...SOURCES, SITE], findHidden: findHiddenSource, hasPublicStatus: true,
-  labels: {holder: labelOf("name"), subject: t.certificates.what}, sorts: {issued: "issued_at"},
+  labels: {holder: labelOf("name"), subject: t.transcripts.what}, sorts: {issued: "issued_at"},
   addStatus, open,
 });
 
-export const CertificatesPage = ({args}: PageProps) => !collections.value.includes("certificates")
-  ? <NotFound/> : <CertificatePages kind={describeKind()} args={args}/>;
+export const CertificatesPage = ({args}: PageProps): VNode => <CertificatePages kind={describeKind()} args={args}/>;
