@@ -7,7 +7,7 @@ import re
 import sqlite3
 import subprocess
 
-from harness import TESTS, course, create_network, fetch, student, wait_for, wait_until_idle
+from harness import TESTS, Node, course, create_network, fetch, student, wait_for, wait_until_idle
 from wallets import Wallet, post
 
 clerk = Wallet("alice")
@@ -79,11 +79,21 @@ own = f"transactions?wallet={clerk.signer.kid}&limit=1"
 older = get(f"{own}&after={get(own)['next']}")
 assert [(t["id"], t["actions"]) for t in older["transactions"]] == [(first["id"], 7)] and "next" not in older
 
+# The manual's queries are about a faculty.
+faculty = Node("faculty").create_network(founder="alice", template="faculty").start("--alone")
+enrolments = [{"action": "enrol_student", **seat, "student": key} for key in ("S001", "S002")]
+faculty.cli("submit", json.dumps([*map(json.loads, [student(1), student(2, department="Fine Arts"), student(3),
+                                                    course(1)]), *enrolments]))
+faculty.cli("submit", "update_student", "id=S001", "department=Fine Arts", "reason=Transfer")
+faculty.cli("submit", "update_result", "course=C001", "student=S001", "attempt=1", "grade=1.3", "reason=Exam")
+wait_for("the grade", lambda: faculty.get("/v1/records/results")["height"] == faculty.status()["height"])
 commands = re.findall(r"```sh\n(.*?)```", (TESTS.parent / "docs/POSTGRESQL.md").read_text(), re.S)
-results = ["CS|1\nFine Arts|2\n", "|alice|update_student\n", "C001/S001|1\n", "C001/S002\n", 'alice|2|["registrar"]']
+results = ["CS|1\nFine Arts|2\n", "|alice|update_student\n", '["C001","S001",1]|1\n', '["C001","S002",1]\n',
+           'alice|0|["admin"']
 for command, result in zip(commands, results, strict=True):
-    output = subprocess.check_output(command.replace("~/.jotchain", str(node.home)), shell=True, text=True)
+    output = subprocess.check_output(command.replace("~/.jotchain", str(faculty.home)), shell=True, text=True)
     assert result in output, (command, output)
+faculty.kill()
 assert sql("SELECT count(*) FROM events WHERE text = 'Issued grade'") == [(2,)]
 
 for part in [*node.home.glob("read_model.db*"), node.log.name]:

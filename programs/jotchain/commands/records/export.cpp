@@ -209,11 +209,11 @@ void add_export(cli::CommandLine& line) {
          .summary = "Write the records of a collection as CSV or .xlsx.",
          .details = "All rows are from the same block. Private values are included if you may read "
                     "them, and then only you can read the file.",
-         .example = "jotchain export students --in enrolments --where course=C001 -o class.xlsx"});
+         .example = "jotchain export students --in results --where course=C001 -o class.xlsx"});
     auto& options = command.make_options<TableExportOptions>();
     command.add_text("collection", options.records.collection, "for example students").required();
     command.add_text("--in COLLECTION[.MEMBER]", options.records.in,
-                     "only records that COLLECTION refers to, such as the students in enrolments. "
+                     "only records that COLLECTION refers to, such as the students in results. "
                      "MEMBER has their keys (default: student for students).");
     command.add_list("--where CONDITION", options.records.where,
                      std::string{"only records that meet this condition: "} + kWhereForms +

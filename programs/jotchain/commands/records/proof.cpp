@@ -73,8 +73,7 @@ void add_proof(cli::CommandLine& line) {
              "Anyone who knows the id of the network can verify the proof with `jotchain verify`, "
              "without a node, even if the network no longer exists. If a record does not exist, "
              "the proof shows that. A new record must be final first.",
-         .example =
-             "jotchain proof students/S001 grades/C001/S001 --disclose grade -o diploma.proof"});
+         .example = "jotchain proof students/S001 courses/C001 --disclose name -o student.proof"});
     auto& options = command.make_options<ProofOptions>();
     command.add_list(
         "records", options.records,
