@@ -18,7 +18,8 @@ def import_sample(node):
     for table in json.loads((FACULTY / "template.json").read_text())["sample"]:
         file = FOLDER / table["file"]
         file.write_text((FACULTY / "sample" / table["file"]).read_text().replace("{wallet}", ANNA.id))
-        node.cli("import", file, "--action", table["action"], "--yes")
+        reason = ["--reason", "Sample data"] if table["action"].startswith("update_") else []
+        node.cli("import", file, "--action", table["action"], *reason, "--yes")
 
 
 def take(address, name=None):
