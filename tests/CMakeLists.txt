@@ -62,7 +62,6 @@ endforeach()
 foreach(name buttons calibration custody documents faculty incidents membership notary)
     jot_check(template_${name} jotchain contract test ${root}/contracts/${name}/${name}.jot --fuzz 2000)
 endforeach()
-jot_check(template_faculty_protocol_3 jotchain contract test ${root}/contracts/faculty/protocol_3.jot)
 jot_check(template_nft_pictures jotchain contract test ${root}/contracts/university/nft_pictures.jot)
 
 # Simulations have fixed seeds.  `scripts/test --long` multiplies their number.

@@ -5,5 +5,6 @@ jot_module(statements PURE HOT USES base archive sheets contract ledger lang reg
 jot_module(workbench PURE USES base contract registers lang)
 
 set(contracts ${PROJECT_SOURCE_DIR}/contracts)
-file(GLOB_RECURSE template_files CONFIGURE_DEPENDS ${contracts}/*.jot ${contracts}/*.json ${contracts}/*.csv)
+file(GLOB_RECURSE template_files CONFIGURE_DEPENDS ${contracts}/*.jot ${contracts}/*.json ${contracts}/*.csv
+    ${contracts}/*.diff)
 jot_embed(templates BELOW ${contracts} FILES ${template_files})

@@ -67,9 +67,9 @@ TEST(ReleasedSources, generation_5_keeps_its_bytes) {
 // hashes are from a program whose newest generation was 2, so never change them.
 TEST(ReleasedSources, generation_2_keeps_its_bytes) {
     for (const auto& [file, hash] :
-         {std::pair{"contracts/calibration/protocol_2.jot",
+         {std::pair{"tests/contracts/calibration_protocol_2.jot",
                     "233525a6c67011bfe1a887201b6b8fbd44b48185916d2675b47953537b1c6949"},
-          {"contracts/membership/protocol_2.jot",
+          {"tests/contracts/membership_protocol_2.jot",
            "0310f197f30f0797c7ddb6e476253caee78095f765ab97a57e634f191eb1ea58"},
           {"tests/contracts/calibration.jot",
            "b314ffa77b83b83cfafdd9999aed93be6033022df602038dd0ad165334f2e395"}}) {
@@ -83,7 +83,7 @@ TEST(ReleasedSources, generation_2_keeps_its_bytes) {
 
 // The hash is from release 0.4.0, built with the preset `demo`.
 TEST(ReleasedSources, code_from_a_program_that_clang_has_built_matches_its_source) {
-    const auto source = source_tree::read("contracts/membership/protocol_2.jot");
+    const auto source = source_tree::read("tests/contracts/membership_protocol_2.jot");
     const auto contract = lang::compile(source, 2, lang::OperandOrder::left_first).value();
     registers::ContractDraft draft{lang::contract_payload(contract, source, {}), {}};
     std::string payloads;

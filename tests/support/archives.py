@@ -1,5 +1,6 @@
 """The files that releases have written.  They are in archives, because git keeps neither modes nor empty
 folders."""
+import json
 import pathlib
 import subprocess
 
@@ -33,3 +34,11 @@ def unpack(release, folder, name="files"):
     subprocess.run(["tar", "--extract", "--preserve-permissions", "--no-same-owner",
                     "--file", HERE / release / f"{name}.tar.xz", "--directory", folder], check=True)
     return folder
+
+
+def write_released_source(release: str, file: str, folder: pathlib.Path) -> pathlib.Path:
+    """Writes a source of a release into the folder.  `file` is its path in that release."""
+    lines = map(json.loads, (HERE / release / "sources.jsonl").read_text().splitlines())
+    path = folder / pathlib.Path(file).name
+    path.write_text(next(line["source"] for line in lines if line["file"] == file))
+    return path

@@ -2,6 +2,7 @@
 the registrar, has another wallet than the node.  It serves a browser as usual_register.py does."""
 import os
 
+from archives import write_released_source
 from browser.office import Person, create_office
 from harness import FOLDER, cache_passphrase_keys
 from usual_register import serve_browser
@@ -10,7 +11,8 @@ ADMIN = Person("carol", "Wen Tanaka", "admin,registrar,reads_students,reads_resu
 
 if __name__ == "__main__":
     cache_passphrase_keys()
-    node = create_office("Faculty of Science", *ADMIN.registration(ADMIN.roles), template="faculty", closed=True,
+    template = write_released_source("347afac", "contracts/faculty/protocol_3.jot", FOLDER)
+    node = create_office("Faculty of Science", *ADMIN.registration(ADMIN.roles), template=template, closed=True,
                          protocol=3)
     os.chdir(FOLDER)
     serve_browser(node.start("--alone", "--api-rate", 0), ADMIN.wallet_file, "students")

@@ -77,7 +77,7 @@ NetworkTemplate::NetworkTemplate(const std::string& name, std::int64_t protocol_
     if (built_in_ == nullptr)
         sources_.push_back(read_template_file(name, generation));
     else
-        for (const auto& [path, text] : built_in_->choose_sources(generation))
+        for (const auto& [path, text] : built_in_->sources)
             sources_.push_back(compile_template(path, text, find_utc_offset(), generation));
     choose_roles(contract::limit_wallet_roles(protocol_version));
 }

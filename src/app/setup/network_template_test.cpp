@@ -10,6 +10,7 @@
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "os/whole_file.hpp"
+#include "tests/source_tree.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace setup {
@@ -65,8 +66,7 @@ TEST(NetworkTemplate, the_registers_have_views_and_german_labels_and_no_warnings
 TEST(NetworkTemplate, gives_an_admin_only_the_roles_that_it_lacks) {
     EXPECT_EQ(
         list_template_names(),
-        "university, faculty, buttons, calibration, custody, documents, incidents, membership, "
-        "notary, none");
+        "faculty, buttons, calibration, custody, documents, incidents, membership, notary, none");
     EXPECT_THAT(NetworkTemplate{"university"}.admin_roles(),
                 ElementsAre("reads_certificates", "reads_grades", "reads_students"));
     EXPECT_THAT(NetworkTemplate{"membership"}.admin_roles(),
@@ -89,27 +89,22 @@ TEST(NetworkTemplate, says_what_it_needs) {
     EXPECT_THAT([] { NetworkTemplate{"membership"}.check_version(1); },
                 ThrowsMessage<client::UsageError>(HasSubstr("needs protocol version 2")));
     EXPECT_THAT([] { (void)NetworkTemplate("custody", 2); },
-                ThrowsMessage<client::UsageError>(HasSubstr("needs protocol version 3")));
+                ThrowsMessage<client::UsageError>(HasSubstr("needs a later protocol version")));
 }
 
-TEST(NetworkTemplate, a_network_of_version_2_gets_the_earlier_version_of_a_register) {
-    EXPECT_THAT(NetworkTemplate("calibration", 3).all_roles(), testing::Contains("reviewer"));
-    EXPECT_THAT(NetworkTemplate("calibration", 2).all_roles(),
-                testing::Not(testing::Contains("reviewer")));
-    for (const char* name : {"calibration", "membership"}) {
-        const auto& built_in = *templates::find_built_in(name);
-        const auto compile = [&](int generation) {
-            const auto& [path, text] = built_in.choose_sources(generation).at(0);
-            return client::compile_template(path, text, {}, generation);
-        };
-        EXPECT_THAT(client::ComparedContract(compile(2), compile(3)).difference.obstacles,
-                    IsEmpty());
+TEST(NetworkTemplate, can_follow_the_version_that_a_network_of_protocol_2_has) {
+    for (const std::string name : {"calibration", "membership"}) {
+        const auto stored = client::compile_template(
+            name, source_tree::read("tests/contracts/" + name + "_protocol_2.jot"), {}, 2);
+        const auto present =
+            client::compile_template(name, source_of(name.c_str()), {}, lang::kGeneration);
+        EXPECT_THAT(client::ComparedContract(stored, present).difference.obstacles, IsEmpty());
     }
 }
 
 TEST(NetworkTemplate, refuses_an_unknown_name_and_a_faulty_file) {
     EXPECT_THAT([] { NetworkTemplate{"calibrations"}; },
-                ThrowsMessage<client::UsageError>(HasSubstr("university, faculty")));
+                ThrowsMessage<client::UsageError>(HasSubstr("faculty, buttons")));
     for (const char* source : {"action a( {}", "collection c: int;",
                                R"(action a() { fail("no"); } test "t" { a() by "x"; })"})
         EXPECT_THROW(load_source(source), client::RefusedError) << source;

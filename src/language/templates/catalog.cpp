@@ -3,10 +3,12 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <tuple>
 
 #include "base/loose_json.hpp"
 #include "templates/built_in_files.hpp"
+#include "templates/patch.hpp"
 
 namespace templates {
 
@@ -37,14 +39,24 @@ KnownFault read_known_fault(const Json& listed) {
     return fault;
 }
 
+/// The newest patch applies to the present source, and each other one to the result of the next.
+std::vector<Upgrade> read_upgrades(const Json& manifest, const SourceFile& present) {
+    std::vector<Upgrade> upgrades;
+    for (const Json& upgrade : read_manifest_list(manifest, "upgrades") | std::views::reverse) {
+        auto source = apply_patch(upgrades.empty() ? present.text : upgrades.back().earlier_source,
+                                  built_in_files().at(*upgrade.find("patch")->string()));
+        upgrades.push_back({std::move(source).value_or(""), *upgrade.find("kept_action")->string(),
+                            *upgrade.find("new_action")->string(),
+                            *upgrade.find("notice")->string()});
+    }
+    std::ranges::reverse(upgrades);
+    return upgrades;
+}
+
 BuiltIn read_manifest(const std::string& name, const Json& manifest) {
     BuiltIn result{name, *manifest.find("title"), *manifest.find("summary")};
     for (const auto& path : read_manifest_texts(manifest, "sources"))
         result.sources.push_back({path, built_in_files().at(path)});
-    for (const auto& path : read_manifest_texts(manifest, "protocol_2_sources"))
-        result.protocol_2_sources.push_back({path, built_in_files().at(path)});
-    for (const auto& path : read_manifest_texts(manifest, "protocol_3_sources"))
-        result.protocol_3_sources.push_back({path, built_in_files().at(path)});
     for (const Json& table : read_manifest_list(manifest, "sample"))
         result.sample.push_back(
             {*table.find("action")->string(), *table.find("noun")->string(),
@@ -56,11 +68,7 @@ BuiltIn read_manifest(const std::string& name, const Json& manifest) {
     result.recognised_by = read_manifest_texts(manifest, "recognised_by");
     for (const Json& fault : read_manifest_list(manifest, "faults"))
         result.faults.push_back(read_known_fault(fault));
-    for (const Json& upgrade : read_manifest_list(manifest, "upgrades"))
-        result.upgrades.push_back({built_in_files().at(*upgrade.find("source")->string()),
-                                   *upgrade.find("kept_action")->string(),
-                                   *upgrade.find("new_action")->string(),
-                                   *upgrade.find("notice")->string()});
+    if (!result.sources.empty()) result.upgrades = read_upgrades(manifest, result.sources.front());
     result.withheld_roles = read_manifest_texts(manifest, "withheld_roles");
     result.is_retired = base::loose::member_or_null(manifest, "retired") == Json{true};
     return result;

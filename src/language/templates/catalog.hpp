@@ -47,8 +47,8 @@ struct KnownFault {
 
 /// It leads from an earlier source to the present one, and keeps what admins have added.
 struct Upgrade {
-    std::string_view earlier_source;
-    std::string kept_action;  // both versions have it
+    std::string earlier_source;  // made from its patch
+    std::string kept_action;     // both versions have it
     std::string new_action;
     std::string notice;
 };
@@ -58,10 +58,8 @@ struct BuiltIn {
     base::Json title;    // by language
     base::Json summary;  // by language
     std::vector<SourceFile> sources = {};
-    std::vector<SourceFile> protocol_2_sources = {};  // empty if the others suit that version
-    std::vector<SourceFile> protocol_3_sources = {};  // the same
-    std::vector<SampleTable> sample = {};             // in the order of the import
-    std::vector<std::string> clerk_roles = {};        // if admins can do without them
+    std::vector<SampleTable> sample = {};       // in the order of the import
+    std::vector<std::string> clerk_roles = {};  // if admins can do without them
     std::vector<std::string> node_roles = {};
     /// A network that has or had all these functions was created with this template.
     std::vector<std::string> recognised_by = {};
@@ -69,12 +67,6 @@ struct BuiltIn {
     std::vector<Upgrade> upgrades = {};            // the oldest first
     std::vector<std::string> withheld_roles = {};  // only the node of `setup` gets these
     bool is_retired = false;                       // networks have it, but a new one cannot get it
-
-    /// Returns the sources that this generation of the compiler accepts.
-    [[nodiscard]] const std::vector<SourceFile>& choose_sources(int generation) const {
-        if (generation < 5 && !protocol_3_sources.empty()) return protocol_3_sources;
-        return generation >= 3 || protocol_2_sources.empty() ? sources : protocol_2_sources;
-    }
 };
 
 /// The faculty is first, and the empty one is last.
