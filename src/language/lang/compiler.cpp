@@ -16,7 +16,6 @@
 #include "lang/generator.hpp"
 #include "lang/lexer.hpp"
 #include "lang/parser.hpp"
-#include "lang/parts/contract_size.hpp"
 #include "lang/parts/part_limits.hpp"
 #include "lang/registers/declarations.hpp"
 #include "lang/registers/emptied_cells.hpp"
@@ -270,25 +269,6 @@ std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source
     return contract;
 }
 
-/// Generation 4 writes more code.  Returns the contract of generation 3 if only that one fits.
-std::optional<Contract> fall_back(const std::expected<Contract, std::vector<Diagnostic>>& newest,
-                                  std::string_view source, OperandOrder order) {
-    const auto bytes = newest ? measure_largest_action(*newest) : SIZE_MAX;
-    if (bytes <= kActionBytesWithAnyKey) return std::nullopt;
-    auto older = compile(source, 3, order, {}, {});
-    if (!older || (newest && measure_largest_action(*older) >= std::min(bytes, kActionBytesMax)))
-        return std::nullopt;
-    auto warning =
-        newest ? Diagnostic{{}, "an action is too large for a transaction", "split its collection"}
-               : newest.error().front();
-    warning.message.insert(
-        0,
-        "this contract gets the code of release 0.4.0 with its known faults, because otherwise ");
-    warning.is_warning = true;
-    older->warnings.push_back(std::move(warning));
-    return std::move(*older);
-}
-
 }  // namespace
 
 int line_at(const std::vector<int>& lines, std::int64_t pc) {
@@ -300,12 +280,9 @@ std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source
                                                          OperandOrder order,
                                                          const Lineage& lineage) {
     auto contract = compile(source, generation, order, lineage, {});
-    if (generation >= 4 && !(contract && contract->file.has_parts()))
-        if (auto older = fall_back(contract, source, order)) contract = std::move(*older);
     if (!contract && generation == 4 && compile(source, 5, order, lineage, {})) {
         auto& first = contract.error().front();
         first.hint += (first.hint.empty() ? "" : "; ") + std::string{kProtocol4Advice};
-        first.needs_protocol_4 = true;
     }
     if (!contract) return contract;
     auto& warnings = contract->warnings;

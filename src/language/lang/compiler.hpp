@@ -47,7 +47,6 @@ struct Contract {
 };
 
 /// Compiles a source (docs/CONTRACTS.md).  Returns the errors if it has any, sorted by position.
-/// A source that fits the limits only in generation 3 gets that generation, and a warning.
 std::expected<Contract, std::vector<Diagnostic>> compile(
     std::string_view source, int generation = kGeneration,
     OperandOrder order = OperandOrder::right_first, const Lineage& lineage = {});

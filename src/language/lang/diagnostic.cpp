@@ -51,7 +51,7 @@ Diagnostic describe_missing_protocol(Position position, std::string_view words) 
 
 std::string format_diagnostic(const Diagnostic& diagnostic, std::string_view source,
                               std::string_view file) {
-    const auto& [position, message, hint, is_warning, needs_protocol_4] = diagnostic;
+    const auto& [position, message, hint, is_warning] = diagnostic;
     const std::string_view line = line_of(source, position.line);
     // Tabs stay tabs, and a character of several bytes becomes one space.  So the caret is below
     // the right character.

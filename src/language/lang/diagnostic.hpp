@@ -18,9 +18,8 @@ struct Position {
 struct Diagnostic {
     Position position;
     std::string message;
-    std::string hint;               // may be empty
-    bool is_warning = false;        // the source compiles nevertheless
-    bool needs_protocol_4 = false;  // the source would compile for that version
+    std::string hint;         // may be empty
+    bool is_warning = false;  // the source compiles nevertheless
 };
 
 /// The compiler reports at most this many errors.  It searches for similar names only while there

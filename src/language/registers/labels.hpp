@@ -20,7 +20,7 @@ struct Labels {
 };
 
 /// The labels of this language for private use (RFC 5646) are the colours of choices.  Unlike a new
-/// rule of the language, they give the same contract in the compilers of earlier releases.
+/// rule of the language, they need no generation of the compiler of their own.
 inline constexpr const char* kColourLanguage = "x-colour";
 /// The label of a table in this language names the group of tables in which it stands.
 inline constexpr const char* kGroupLanguage = "x-group";

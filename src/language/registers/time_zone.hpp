@@ -4,8 +4,8 @@
 //
 //     labels "x-zone" { visits: "Europe/Berlin"; }
 //
-// It is the label of any one table in a language for private use, as colours are.  So the compilers
-// of earlier releases make the same contract of the source, and no code depends on the zone.
+// It is the label of any one table in a language for private use, as colours are.  So it needs no
+// generation of the compiler of its own, and no code depends on the zone.
 // Machines know different names, and on one that lacks the name, it has no effect.
 #pragma once
 

@@ -6,7 +6,6 @@
 
 #include <string>
 
-#include "lang/parts/contract_size.hpp"
 #include "lang/registers/refusals.hpp"
 #include "workbench/coverage.hpp"
 #include "workbench/source_fixture.hpp"
@@ -280,7 +279,9 @@ test "t" {{
                                                               body, values));
     const auto test = run_tests(contract).at(0);
     EXPECT_FALSE(test.failure) << test.failure->message;
-    EXPECT_LE(lang::measure_largest_action(contract), lang::kActionBytesWithAnyKey);
+    // A transaction of 64 KiB has room for that much, whatever the size of the key.
+    for (const auto& action : contract.actions)
+        EXPECT_LE(base::write_json(lang::payload(action, {})).size(), 35'300U) << action.name;
 }
 
 }  // namespace workbench

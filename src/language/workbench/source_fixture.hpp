@@ -15,8 +15,6 @@ inline lang::Contract compile_contract_source(const std::string& declarations) {
     const auto source = "contract c version 1;\n" + declarations;
     auto contract = lang::compile(source);
     if (!contract) ADD_FAILURE() << lang::format_diagnostic(contract.error()[0], source, "c");
-    EXPECT_EQ(contract.value().file.generation, lang::kGeneration)
-        << contract->warnings.at(0).message;
     return std::move(contract).value();
 }
 

@@ -206,8 +206,7 @@ std::optional<BrokenInvariant> find_broken_invariant(const Session& session) {
         try {
             run_steps(invariant.steps, evaluator, {});  // the parser allows no other steps
         } catch (const TestFailure& failure) {
-            const auto& [position, message, hint, is_warning, needs_protocol_4] =
-                failure.diagnostic;
+            const auto& [position, message, hint, is_warning] = failure.diagnostic;
             return BrokenInvariant{invariant.name, message + (hint.empty() ? "" : ": " + hint) +
                                                        " (line " + std::to_string(position.line) +
                                                        ')'};

@@ -184,7 +184,9 @@ TEST(Declarations, state_their_limits_of_size) {
         for (int i = 0; i < count; ++i) members += "m" + std::to_string(i) + "?: " + type + "; ";
         return find_first_error("collection cs { key id: int; " + members + "create, update; }");
     };
-    EXPECT_EQ(declare(127, "string(1..60)"), "none");
+    EXPECT_EQ(declare(127, "int"), "none");
+    EXPECT_EQ(declare(90, "string(1..60)"), "none");
+    EXPECT_TRUE(declare(127, "string(1..60)").contains("is too large | give `cs` fewer members"));
     EXPECT_TRUE(declare(128, "int").starts_with("2: `cs` has too many members"));
     EXPECT_TRUE(declare(65, "private int").starts_with("2: `cs` has too many members"));
     EXPECT_TRUE(declare(100, "int unique").contains("is too large | give `cs` fewer members"));

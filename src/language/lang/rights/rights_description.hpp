@@ -8,8 +8,7 @@
 namespace lang {
 
 /// The member of `rights` with the `read` rights that search, that open only present values, or
-/// that open certificates.  A node of release 0.6.0 ignores it.  In `read`, it would ignore the
-/// limit.
+/// that open certificates.  Stored descriptions have them apart from `read`, so the name is frozen.
 inline constexpr const char* kNarrowReads = "narrow_read";
 
 /// Returns the member `rights` of a collection, which registers/rights.hpp reads.  It has no
