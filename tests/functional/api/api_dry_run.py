@@ -75,7 +75,7 @@ assert len(dry_run(alice, *[first] * 256, each=True)["results"]) == 256
 body = {"wallet": alice.id, "actions": [second], "each": True}
 brief = call(node, "/v1/dry-run?brief=true", body=body)[1]
 assert (brief["changes"], brief["events"], brief["results"]) == ([], [], answer["results"][:1]), brief
-assert [call(node, f"/v1/dry-run?{query}", body=body)[0] for query in ("brief=1", "other=1")] == [400, 200]
+assert [call(node, f"/v1/dry-run?{query}", body=body)[0] for query in ("brief=1", "other=1")] == [400, 400]
 
 # Actions of the protocol say whether they need approval.  Strangers can pass any arguments to them.
 give = {"action": "set_roles", "wallet": carol.id, "give": ["miner"], "take": []}

@@ -240,8 +240,7 @@ base::RuleResult<void> check_receiving_node(const Json& action, const contract::
 
 Response answer_dry_run(const Request& request, const engine::View& view, base::Time now,
                         const RandomBytes& random_bytes, ledger::ValidationCache& cache) {
-    // Without `brief`, the query is ignored, as programs for earlier releases expect.
-    ListParameters parameters{query_value(request.query, "brief") ? request.query : ""};
+    ListParameters parameters{request.query};
     const bool is_brief = parameters.take_flag("brief");
     if (auto refusal = parameters.refuse()) return std::move(*refusal);
     const auto json = base::parse_json(request.body);
