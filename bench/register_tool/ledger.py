@@ -38,8 +38,7 @@ class Ledger:
         node.create_network("Club", key=self.key, founder="Anna", template="none", closed=True,
                             organisation="club=Club", difficulty=difficulty, key_bits=key_bits).start("--alone")
         with contextlib.chdir(folder):
-            harness.jotchain("contract", "new", "--from", file, "--protocol-version", 3, "--key", "id", "--history",
-                             "--yes")
+            harness.jotchain("contract", "new", "--from", file, "--key", "id", "--history", "--yes")
             node.cli("contract", "register", "members.jot")
         node.cli("organisation", "grant", "club", "--give", ROLES)
         node.cli("roles", "Anna", "--give", ROLES)

@@ -6,6 +6,7 @@ import subprocess
 
 import pytest
 
+from archives import write_released_source
 from harness import ENV, JOTCHAIN, TESTS, Node, jotchain, wait_for, wait_until_idle
 from jotchain import RefusedError
 from key_limits import list_key_sizes
@@ -104,7 +105,9 @@ def test_status_names_the_faults_and_the_next_version_takes_an_emptied_grade_for
     teacher.update("results", OPEN_RESULT, {"grade": None})
     grades = read_grades(node, STUDENT)
     assert "Version 1 of the contract faculty has known faults" in read_notes(node)
-    node.cli("contract", "register", "faculty")
+    assert "network params --protocol-version 4" in node.cli("contract", "register", "faculty", code=1)
+    corrected = write_released_source("347afac", "contracts/faculty/protocol_3.jot", pathlib.Path.cwd())
+    node.cli("contract", "register", corrected)
     wait_for("the correction", lambda: "known faults" not in read_notes(node))
     with pytest.raises(RefusedError, match="enter the grade before you release it"):
         teacher.update("results", OPEN_RESULT, {"state": "final"})

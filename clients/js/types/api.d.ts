@@ -389,7 +389,7 @@ export interface components {
             add_to?: string;
             /** @description It may write. The default is clerk. */
             role?: string;
-            /** @description Whether earlier private values and files stay. The default is true from protocol version 3 on. */
+            /** @description Whether earlier private values and files stay. The default is true, unless `add_to` names a register that has declined it. */
             history?: boolean;
             /** @description How long they stay. The default, 0, means until they are erased. */
             history_years?: number;
@@ -486,10 +486,6 @@ export interface components {
             days?: number;
             other?: string;
         };
-        DesignContract: {
-            name: string;
-            source: string;
-        };
         DesignDraft: {
             /** @description The payload of the contract token, without `iat` and the ids of the functions. */
             contract: {
@@ -501,7 +497,7 @@ export interface components {
             };
             /** @description The payloads of the function tokens, without `iat`. It is empty if the draft has `uploads`. */
             functions: Record<string, unknown>[];
-            /** @description With `signer`, for a contract in parts: the actions that must come before its registration. `contract` is then the whole payload without `iat`. */
+            /** @description With `signer`: the actions that must come before its registration. `contract` is then the whole payload without `iat`. */
             uploads?: components["schemas"]["Action"][];
             register?: components["schemas"]["Register"];
             coded_sentences?: components["schemas"]["CodedTexts"];
@@ -522,7 +518,7 @@ export interface components {
              * @description `correct` makes only the corrections that each edit includes. HTTP.md describes the others.
              * @enum {string}
              */
-            verb: "rename" | "add" | "remove" | "correct" | "add_choice" | "compute" | "convert" | "add_check" | "remove_check" | "add_sign_off" | "set_certificate" | "add_view" | "publish_view" | "add_form" | "change_form" | "remove_form" | "remove_view" | "add_collection" | "rename_choice" | "retire_choice" | "set_length" | "give_right" | "take_right" | "set_step" | "remove_step" | "set_first_state" | "require" | "make_optional" | "colour_choice" | "close_collection" | "close_contract" | "remove_collection" | "set_time_zone" | "set_group" | "rename_collection" | "upgrade_template";
+            verb: "rename" | "add" | "remove" | "correct" | "add_choice" | "compute" | "convert" | "add_check" | "remove_check" | "add_sign_off" | "set_certificate" | "add_view" | "publish_view" | "add_form" | "change_form" | "remove_form" | "remove_view" | "add_collection" | "rename_choice" | "retire_choice" | "set_length" | "give_right" | "take_right" | "set_step" | "remove_step" | "set_first_state" | "require" | "make_optional" | "colour_choice" | "close_collection" | "close_contract" | "remove_collection" | "set_time_zone" | "set_group" | "rename_collection" | "keep_history" | "decline_history" | "upgrade_template";
             collection: string;
             /** @description The one that changes. */
             member?: string;
@@ -560,12 +556,8 @@ export interface components {
             /** @description MEMBER, month:MEMBER or year:MEMBER. */
             group?: string;
             columns?: string[];
-            formula?: string | {
-                left?: string;
-                /** @enum {string} */
-                op?: "+" | "-" | "*" | "/" | "months";
-                right?: string;
-            };
+            /** @description As in a spreadsheet, with the labels in `language`: `Amount - SUM(Payments.Amount)`. The node chooses whether it is stored or derived. `decimals` is optional, from 0 to 9. */
+            formula?: string;
             sign?: components["schemas"]["DesignSignOff"];
             /** @description The label of the key of a new collection. */
             number_label?: string;
@@ -586,8 +578,6 @@ export interface components {
             text: string;
             message: string;
             hint: string;
-            /** @description The source would compile for this protocol version. */
-            needs_protocol?: number;
         };
         DesignGrant: {
             wallet: string;
@@ -614,10 +604,10 @@ export interface components {
             sheets: components["schemas"]["DesignSheet"][];
             /** @description The indexes of the sheets, in the order of their import. */
             order: number[];
-            /** @description All sheets as one contract, which may be too large. It is empty while a question is open, or a sheet has no key. */
+            /** @description The contract to register. It is empty while a question is open or a sheet has no key, and with `obstacle`. */
             source: string;
-            /** @description The contracts to register. There are none without `source`, or with `obstacle`. */
-            contracts?: components["schemas"]["DesignContract"][];
+            /** @description Whether its tables keep earlier private values and files. */
+            history: boolean;
             register?: components["schemas"]["DesignRegister"];
             obstacle?: components["schemas"]["ImportRemark"];
         };
@@ -1425,6 +1415,11 @@ export interface components {
             }[];
             /** @description Sentences that tell the admins if a contract of the network has a known fault. */
             contract_notices: string[];
+            /** @description The designed tables with private columns that keep no history, although no admin has declined one. */
+            undecided_histories: {
+                contract: string;
+                tables: string[];
+            }[];
             /** @description The contracts that can get the next version of their template, with protocol version 4. */
             contract_upgrades?: {
                 contract: string;
@@ -3605,7 +3600,6 @@ export type DesignColumn = components['schemas']['DesignColumn'];
 export type DesignColumnChoices = components['schemas']['DesignColumnChoices'];
 export type DesignCompiled = components['schemas']['DesignCompiled'];
 export type DesignCondition = components['schemas']['DesignCondition'];
-export type DesignContract = components['schemas']['DesignContract'];
 export type DesignDraft = components['schemas']['DesignDraft'];
 export type DesignEdit = components['schemas']['DesignEdit'];
 export type DesignError = components['schemas']['DesignError'];

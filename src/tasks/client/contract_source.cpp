@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
-#include "base/loose_json.hpp"
 #include "base/nearest.hpp"
 #include "client/client.hpp"
+#include "client/contracts/needed_switch.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "log/notes.hpp"
@@ -84,8 +84,7 @@ Source compile_user_file(const std::string& file, int generation, bool may_be_ol
 }  // namespace
 
 int request_generation(const Node& node) {
-    const auto network = node.get("/v1/network");
-    return lang::choose_generation(base::loose::number_or(network, "protocol_version", 1));
+    return lang::choose_generation(request_protocol_version(node));
 }
 
 Source compile_file(const std::string& file, int generation) {
@@ -104,8 +103,7 @@ Source compile_template(std::string path, std::string_view text, lang::UtcOffset
         source.text.insert(source.text.find('\n', line) + 1, offset.write_declaration());
     auto contract = lang::compile(source.text, generation);
     if (!contract)  // the tests compile each template with the newest generation
-        throw UsageError{"The template " + source.file + " needs protocol version 3. Choose " +
-                         "another template, or that version."};
+        throw UsageError{"The template " + source.file + " needs a later protocol version."};
     source.contract = std::move(*contract);
     return source;
 }

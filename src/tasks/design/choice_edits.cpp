@@ -134,7 +134,7 @@ void apply_change(EditedCollection& edited, const ColourChoice& change) {
     const auto& colour = change.colour;
     if (!colour.empty() && !std::ranges::contains(kColours, colour))
         refuse("bad_colour", fmt::format("The colours are {}.", fmt::join(kColours, ", ")));
-    // The import of an earlier release takes any label for its choice, and a cell can say "red".
+    // Stored sources have this prefix, which keeps a colour apart from a choice called "red".
     const auto label = "tint-" + colour;
     auto& text = edited.text();
     for (const auto& [entry, language] : edited.list_labels(change.column))

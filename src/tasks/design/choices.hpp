@@ -57,8 +57,9 @@ struct SignOffChoices {
     bool locks = false;
 };
 
-/// They apply to all sheets, and need protocol version 3.
+/// They apply to all sheets.
 struct AuditChoices {
+    /// The page, the API and the command all get this default unless the user declines it.
     bool keeps_history = true;
     std::int64_t years = 0;  // 0: until the values are erased
     std::string erase_role = kDefaultEraseRole;
@@ -83,10 +84,6 @@ struct Choices {
     SheetChoices other_sheets = {};
     lang::UtcOffset utc_offset = {};  // of the user
     AuditChoices audit = {};
-    /// Running numbers, formulas and the type `time` need protocol version 3.
-    bool has_protocol_3 = false;
-    /// One contract then has room for all sheets.
-    bool has_protocol_4 = false;
     std::string number_label = "No.";  // of a running number
     /// The user sees each list of choices and confirms it, so private columns can get one too.
     bool takes_drop_downs = false;
@@ -95,7 +92,7 @@ struct Choices {
     RetiredNames retired = {};
     std::string time_zone = {};  // of the user, such as Europe/Berlin
     /// Only a dense series becomes a key without a question, and the contract continues it.
-    /// Scripts rely on the keys that the headers suggest, so this is no default.
+    /// Each other id raises a question.  So it is no default: without a user, the headers decide.
     bool finds_keys_by_values = false;
     /// The user sees a picture of each sheet, so rows after the end of a table stay if they fit.
     bool keeps_doubtful_rows = false;

@@ -74,20 +74,12 @@ struct SetRequired {
     bool is_required = true;
 };
 
-/// A formula is a text, or has two operands that are each a column or a number.
-struct Calculation {
-    std::string left = {};
-    std::string sign = {};  // + - * / or months
-    std::string right = {};
-    std::optional<std::string> text = {};
-    std::optional<std::size_t> decimals = {};  // of the result
-};
-
 struct SetFormula {
-    std::string column = {};  // empty for a new one
-    std::string label = {};   // of a new column
-    Calculation calculation = {};
-    std::string language = {};  // of the labels in the formula
+    std::string column = {};                   // empty for a new one
+    std::string label = {};                    // of a new column
+    std::string formula = {};                  // in the notation of formula.hpp
+    std::optional<std::size_t> decimals = {};  // of the result
+    std::string language = {};                 // of the labels in the formula
 };
 
 struct AddChoices {
@@ -197,8 +189,8 @@ struct RemoveStep {
     Transition transition;
 };
 
-/// The new table has a running number and one text column.  It follows the table of the edit in its
-/// roles, owners and history.
+/// The new table has a running number and one text column.  It follows the table of the edit, as
+/// second_workbook/added_tables.hpp says, and has its owners.
 struct AddTable {
     std::string label;
     std::string column_label;
@@ -211,6 +203,11 @@ struct AddTable {
 struct CloseTable {};
 struct CloseAllTables {};
 struct RemoveTable {};
+
+/// It is about a table without a history.  See history_edits.hpp.
+struct DecideHistory {
+    bool is_kept = true;
+};
 
 struct SetTimeZone {
     std::string name;  // empty for none
@@ -239,7 +236,7 @@ using Change =
                  SetFirstState, AddCheck, RemoveCheck, AddSignOff, SetCertificate, AddView,
                  PublishView, RemoveView, SetForm, RemoveForm, SetRight, SetStep, RemoveStep,
                  AddTable, CloseTable, CloseAllTables, RemoveTable, SetTimeZone, SetGroup,
-                 RenameTable, UpgradeTemplate>;
+                 RenameTable, DecideHistory, UpgradeTemplate>;
 
 struct Edit {
     std::string table;  // NoChange, SetTimeZone and UpgradeTemplate need none

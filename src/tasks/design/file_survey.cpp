@@ -81,8 +81,8 @@ std::string choose_block_title(const SheetSurvey& survey) {
     return survey.sheet;
 }
 
-tables::Remark describe_sheet_limit(const Choices& choices) {
-    const auto limit = static_cast<std::int64_t>(limit_sheets(choices));
+tables::Remark describe_sheet_limit() {
+    const auto limit = static_cast<std::int64_t>(kSheetsMax);
     return {"too_many_sheets", fmt::format("A register can have {} sheets.", limit),
             base::Json::object({{"limit", limit}})};
 }
@@ -124,8 +124,8 @@ class FileSurveyor {
         for (const auto& sheet : sheets_) surveys.push_back(survey_sheet(sheet));
         for (auto& block : blocks_) {
             if (block.is_left_out) continue;
-            if (included_ >= limit_sheets(choices_) && choices_.of(block.name).is_left_out != false)
-                leave_out(block, describe_sheet_limit(choices_));
+            if (included_ >= kSheetsMax && choices_.of(block.name).is_left_out != false)
+                leave_out(block, describe_sheet_limit());
             else
                 count_table();
         }
@@ -147,8 +147,8 @@ class FileSurveyor {
 
   private:
     void count_table() {
-        if (++included_ <= limit_sheets(choices_)) return;
-        auto remark = describe_sheet_limit(choices_);
+        if (++included_ <= kSheetsMax) return;
+        auto remark = describe_sheet_limit();
         remark.message += " Leave some out.";
         throw tables::ImportError{std::move(remark)};
     }
@@ -164,11 +164,10 @@ class FileSurveyor {
     SheetSurvey survey_sheet(const sheets::SheetChoice& sheet) {
         SheetSurvey survey{.name = sheet.name, .sheet = sheet.name};
         const auto is_left_out = choices_.of(sheet.name).is_left_out;
-        survey.is_left_out =
-            is_left_out.value_or(sheet.is_hidden || included_ == limit_sheets(choices_));
+        survey.is_left_out = is_left_out.value_or(sheet.is_hidden || included_ == kSheetsMax);
         if (survey.is_left_out && !is_left_out)
             survey.why_left_out = sheet.is_hidden ? tables::Remark{"hidden_sheet", "It is hidden."}
-                                                  : describe_sheet_limit(choices_);
+                                                  : describe_sheet_limit();
         // The user may want only another block of a sheet.
         const bool is_named = std::ranges::any_of(choices_.sheets, [&sheet](const auto& one) {
             return one.first == sheet.name || names_block_of(one.first, sheet.name);
@@ -263,7 +262,7 @@ class FileSurveyor {
         if (chosen.columns.empty() && columns > kPrivateColumnsMax &&
             std::cmp_greater(std::ranges::count_if(survey.columns, is_filled), kPrivateColumnsMax))
             return tables::Remark{"too_many_columns", "It has more than 64 columns."};
-        const bool may_get_number = choices_.has_protocol_3 && columns > 1;
+        const bool may_get_number = columns > 1;
         if (chosen.columns.empty() && !may_get_number && find_key(survey, chosen).empty())
             return tables::Remark{"no_key", "No columns tell its rows apart."};
         return std::nullopt;

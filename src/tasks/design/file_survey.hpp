@@ -16,12 +16,7 @@
 
 namespace design {
 
-/// Before protocol version 4, a wallet has at most 16 roles: one to write, and one to read each
-/// table.
-inline constexpr std::size_t kSheetsMax = 15;
-inline std::size_t limit_sheets(const Choices& choices) {
-    return choices.has_protocol_4 ? 100 : kSheetsMax;
-}
+inline constexpr std::size_t kSheetsMax = 100;
 /// Of a collection.  A sheet with more columns loses its empty ones.
 inline constexpr std::size_t kPrivateColumnsMax = 64;
 inline constexpr std::size_t kSurveyedCellsMax = 10'000'000;

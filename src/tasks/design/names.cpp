@@ -52,10 +52,6 @@ std::string make_label(std::string_view written) {
     return text::clean(label);
 }
 
-std::string name_part(const std::string& whole, std::size_t index) {
-    return index == 0 ? whole : whole + "_part_" + std::to_string(index + 1);
-}
-
 Names reserve_collection_names(const std::string& contract) {
     Names names;
     names.reserve(contract + "_index");

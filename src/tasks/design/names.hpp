@@ -25,9 +25,6 @@ class Names {
     std::set<std::string> used_;
 };
 
-/// Returns the name of a contract of a register.  The one with index 0 has the register's name.
-std::string name_part(const std::string& whole, std::size_t index);
-
 /// Returns the names that no collection of this contract can have.
 Names reserve_collection_names(const std::string& contract);
 

@@ -104,8 +104,7 @@ class Proposer {
         });
         sheets_.resize(count_own_sheets());
         Proposal proposal{contract, std::move(sheets_), std::move(order), {}};
-        if (is_complete && !included.empty())
-            proposal.source = write_source(contract, {}, proposal, proposal.order, choices_);
+        if (is_complete && !included.empty()) proposal.source = write_source(proposal, choices_);
         return proposal;
     }
 
@@ -282,8 +281,6 @@ Proposal propose(const std::vector<SheetSurvey>& surveys, const Choices& choices
     check_roles(choices);
     const auto contract = choices.retired.name_contract(make_label(choices.title));
     ProposalContext context{contract, reserve_collection_names(contract)};
-    for (std::size_t part = 1; part < kSheetsMax; ++part)
-        context.collections.reserve(name_part(contract, part) + "_index");
     return Proposer{surveys, choices, std::move(context)}.run(tick);
 }
 

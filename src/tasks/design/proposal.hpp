@@ -82,9 +82,10 @@ struct Proposal {
     std::string contract;
     std::vector<ProposedSheet> sheets;
     std::vector<std::size_t> order;  // of the import: a sheet follows those to which it refers
-    /// All sheets as one contract, which may be too large: see partition.hpp.
-    /// It is empty while a question is open or a sheet lacks a key, or if all sheets are left out.
+    /// It is empty while a question is open or a sheet lacks a key, if all sheets are left out, and
+    /// with an obstacle.
     std::string source;
+    std::optional<tables::Remark> obstacle = {};  // why no contract has room: see contract_room.hpp
 };
 
 /// A table of the register, in the form of a sheet that is left out.  New sheets can refer to it.

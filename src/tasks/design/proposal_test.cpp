@@ -61,8 +61,9 @@ std::optional<Converted> convert(const std::string& header, const std::vector<st
     const auto file = make_column(header, cells);
     Choices choices{.title = "Tools"};
     choices.other_sheets.columns[1] = chosen;
-    const auto proposal = propose_for(file, choices);
+    auto proposal = propose_for(file, choices);
     if (!proposal.sheets[0].questions.empty()) return std::nullopt;
+    proposal.sheets[0].import.time_zone = "UTC";
     const auto compiled = lang::compile(proposal.source).value();
     const auto& action =
         *std::ranges::find(compiled.actions, "create_tool", &lang::CompiledAction::name);
@@ -123,6 +124,9 @@ TEST(Proposal, has_a_collection_for_each_sheet_and_puts_referenced_ones_first) {
     choices.sheets["Tools"].columns[2].is_public = true;
     EXPECT_EQ(propose_for(file, choices).source, R"(contract workshop_2027 version 1;
 
+const REGISTER_CONTRACTS = "workshop_2027";
+const REGISTER_TABLES = "loans, tools";
+
 collection tools title "{id} {tool_type}", keep history {
     key id: string(1..64);
     grosse?: private int label "Größe";
@@ -144,9 +148,8 @@ collection loans keep history {
 }
 
 TEST(Proposal, offers_history_reasons_and_a_sign_off) {
-    const auto write = [](const char* json, bool can_keep_history = true) {
-        return propose_for(make_column("Reason", {"Rust"}),
-                           parse_choices(*base::parse_json(json), can_keep_history))
+    const auto write = [](const char* json) {
+        return propose_for(make_column("Reason", {"Rust"}), parse_choices(*base::parse_json(json)))
             .source;
     };
     const auto source = write(R"({"title":"Tools","history_years":6,"erase_role":"officer",
@@ -156,7 +159,10 @@ TEST(Proposal, offers_history_reasons_and_a_sign_off) {
                              "erase by officer with reason;", "tool_reason?: private",
                              R"(sign gepruft_a "Geprüft \"A\"" by reviewer, not author, locks;)"})
         EXPECT_THAT(source, testing::HasSubstr(line));
-    EXPECT_TRUE(lang::compile(write("{}", false), lang::choose_generation(2)));
+    EXPECT_THAT(write("{}"), HasSubstr("keep history {"));
+    EXPECT_THAT(write(R"({"history":false})"),
+                testing::AllOf(Not(HasSubstr("keep history")),
+                               HasSubstr(R"(const TABLES_WITHOUT_HISTORY = "tools";)")));
     for (const char* json : {R"({"sign":{"meaning":" "}})", R"({"erase_role":"a b"})",
                              R"({"sign":{"meaning":"OK","role":"locks"}})"})
         EXPECT_THROW(write(json), tables::ImportError) << json;
@@ -198,7 +204,7 @@ TEST(Proposal, keeps_a_column_as_text_if_a_second_reading_is_plausible) {
                                    {"101,102", "105", "201,202,203"},
                                    {"1.2.10", "7.14.10"},
                                    {"NO", "SI", "NO"},
-                                   {"2027-03-01 13:45", "2027-03-02 08:00"}})
+                                   {"2027-03-01 13:45", "2027-03-02"}})
         EXPECT_THAT(convert("A", cells), Optional(FieldsAre(cells, IsEmpty())));
     EXPECT_THAT(convert("A", {"=5 kg", "=5 g"})->values, ElementsAre("5 kg", "5 g"));
     EXPECT_THAT(convert("A", {"=40 €", "=40 $"})->values, ElementsAre("40.00 €", "$40.00"));
@@ -290,7 +296,10 @@ MeantCell draw_cell(int family, std::mt19937& random) {
             const auto text = fmt::format("{}/03/2027", day);
             return {text, text, fmt::format("2027-03-{}", day), text};
         }
-        default: return as_text(fmt::format("2027-03-01 1{}:30", whole));
+        default: {
+            const auto text = fmt::format("2027-03-01 1{}:30", whole);
+            return {text, text, fmt::format("2027-03-01T1{}:30:00Z", whole), text};
+        }
     }
 }
 
@@ -332,7 +341,7 @@ TEST(Proposal, converts_a_column_only_if_nothing_is_lost_silently) {
 
 TEST(Proposal, leaves_out_a_sheet_that_is_no_table_and_says_why) {
     const Table notes{{"Remember the keys"}};
-    const Table index{{"Sheet", "Page"}, {"a", "1"}, {"a", "1"}};
+    const Table index{{"Sheet"}, {"a"}, {"a"}};
     const auto file =
         make_workbook({{"Index", index}, {"Tools", {{"Id"}, {"T1"}}}, {"Notes", notes}});
     const auto surveys = survey_file(file, {}, [] {});
@@ -366,9 +375,7 @@ TEST(Proposal, declares_the_day_of_its_user) {
 
 TEST(Proposal, declares_the_zone_of_its_user_if_that_is_a_place) {
     const auto write = [](const char* zone) {
-        return propose_for("Id\nT1\n",
-                           {.title = "Tools", .has_protocol_3 = true, .time_zone = zone})
-            .source;
+        return propose_for("Id\nT1\n", {.title = "Tools", .time_zone = zone}).source;
     };
     const auto source = write("America/Denver");
     EXPECT_THAT(source, HasSubstr("labels \"x-zone\" {\n    tools: \"America/Denver\";\n}\n"));
@@ -398,18 +405,21 @@ TEST(Proposal, makes_names_of_any_header) {
     EXPECT_EQ(declare("a\n\u202eB", {"x"}), R"(a_b?: private string(1..100) label "a B";)");
 }
 
-TEST(Proposal, finds_a_key_of_several_columns_or_none) {
-    EXPECT_THAT(propose_for("Name,Code\na,x\nb,y\n").sheets[0].key, ElementsAre(1));
-    EXPECT_THAT(propose_for("Course,Student,Grade\nA,s,1\nA,t,2\nB,s,3\n").sheets[0].key,
-                ElementsAre(0, 1));
+TEST(Proposal, finds_a_key_of_several_columns_or_none_without_a_running_number) {
+    const Choices unnumbered{.title = "Tools", .other_sheets = {.has_number = false}};
+    EXPECT_THAT(propose_for("Name,Code\na,x\nb,y\n", unnumbered).sheets[0].key, ElementsAre(1));
+    EXPECT_THAT(
+        propose_for("Course,Student,Grade\nA,s,1\nA,t,2\nB,s,3\n", unnumbered).sheets[0].key,
+        ElementsAre(0, 1));
     const char* repeated = "Name,Fee\na,1.5\na,2.5\n";
-    EXPECT_THAT(propose_for(repeated).sheets[0].key, ElementsAre());
-    EXPECT_EQ(propose_for(repeated).source, "");
+    EXPECT_THAT(propose_for(repeated, unnumbered).sheets[0].key, ElementsAre());
+    EXPECT_EQ(propose_for(repeated, unnumbered).source, "");
     Choices choices;
     choices.other_sheets.columns[0].is_key = true;
     EXPECT_THAT(propose_for(repeated, choices).sheets[0].key_faults, FieldsAre(1U, 3, 2));
     const auto moved =
-        propose_for("Tools\nName,Id,Day\na,1,2027-03-01\nb,,2027-03-02\nc,3,soon\n").sheets[0];
+        propose_for("Tools\nName,Id,Day\na,1,2027-03-01\nb,,2027-03-02\nc,3,soon\n", unnumbered)
+            .sheets[0];
     EXPECT_THAT(moved.key, ElementsAre(0));
     EXPECT_EQ(moved.missed_key, 1U);
     EXPECT_THAT(moved.key_faults, FieldsAre(1U, 4, 0));
@@ -418,7 +428,7 @@ TEST(Proposal, finds_a_key_of_several_columns_or_none) {
 }
 
 TEST(Proposal, gives_a_running_number_unless_one_column_is_meant_as_the_key) {
-    Choices choices{.title = "Proofs", .has_protocol_3 = true};
+    Choices choices{.title = "Proofs"};
     for (const char* file : {"Name,Fee\na,1.5\na,1.5\n", "Course,Student\nA,s\nA,t\nB,s\n",
                              "Day,Fee\n2027-03-01,1.5\n2027-03-02,2.5\n"}) {
         const auto proposal = propose_for(file, choices);
@@ -437,7 +447,7 @@ TEST(Proposal, gives_a_running_number_unless_one_column_is_meant_as_the_key) {
 TEST(Proposal, takes_a_time_only_if_each_cell_has_one) {
     const auto propose_column = [](const std::vector<std::string>& cells) {
         const auto file = make_column("A", cells);
-        return propose_for(file, {.has_protocol_3 = true}).sheets[0].columns[1].member.kind;
+        return propose_for(file, {}).sheets[0].columns[1].member.kind;
     };
     EXPECT_EQ(propose_column({"2027-03-01 13:45", "25.03.2027 0:00"}), Kind::time);
     EXPECT_EQ(propose_column({"2027-03-01 00:00"}), Kind::date);
@@ -515,6 +525,9 @@ class RandomWorkbook {
     explicit RandomWorkbook(unsigned seed) : random_{seed} {
         choices.title = pick(kHeaders);
         for (auto count = 1 + below(3); named.size() < count;) add_sheet();
+        // Without a node, the import finds a record only by its key, and not by its name.
+        for (std::size_t sheet = 0; sheet + 1 < named.size(); ++sheet)
+            choices.sheets[named[sheet].first].has_number = false;
     }
 
     NamedTables named;

@@ -7,9 +7,11 @@
 #include <array>
 
 #include "contract/contract.hpp"
+#include "design/history_edits.hpp"
 #include "design/names.hpp"
 #include "design/zone_declaration.hpp"
 #include "lang/cursor.hpp"
+#include "lang/registers/outline.hpp"
 #include "lang/registers/parse_register.hpp"
 #include "text/latin_name.hpp"
 
@@ -82,6 +84,15 @@ std::string write_rights(const ProposedSheet& sheet, const Choices& choices) {
     return text;
 }
 
+/// Users see the tables in the order of their sheets.
+std::string write_outline(const Proposal& proposal) {
+    if (proposal.order.size() == 1) return {};
+    lang::RegisterOutline outline{{proposal.contract}, {}};
+    for (const auto& sheet : proposal.sheets)
+        if (!sheet.collection.empty()) outline.tables.push_back(sheet.collection);
+    return '\n' + outline.write_constants();
+}
+
 [[noreturn]] void refuse_role() {
     refuse("bad_role", "The name of a role has lowercase letters, digits and underscores, begins "
                        "with a letter, and is no keyword.");
@@ -128,18 +139,20 @@ std::string write_collection(const ProposedSheet& sheet, const Choices& choices)
     return text + write_rights(sheet, choices) + '}';
 }
 
-std::string write_source(const std::string& name, const std::string& constants,
-                         const Proposal& proposal, const std::vector<std::size_t>& included,
-                         const Choices& choices) {
-    auto source = fmt::format("contract {} version 1;\n{}{}", name,
-                              choices.utc_offset.write_declaration(), constants);
-    for (const auto sheet : included)
-        source += '\n' + write_collection(proposal.sheets[sheet], choices) + '\n';
-    // Without protocol version 3, there are no times.
-    if (choices.has_protocol_3 && !included.empty())
-        source +=
-            propose_time_zone(proposal.sheets[included.front()].collection, choices.time_zone);
-    return source;
+std::string append_tables(std::string source, const Proposal& proposal, const Choices& choices) {
+    std::vector<std::string> names;
+    for (const auto index : proposal.order) {
+        source += '\n' + write_collection(proposal.sheets[index], choices) + '\n';
+        names.push_back(proposal.sheets[index].collection);
+    }
+    return choices.audit.keeps_history ? source : decline_histories(source, names);
+}
+
+std::string write_source(const Proposal& proposal, const Choices& choices) {
+    const auto head = fmt::format("contract {} version 1;\n{}{}", proposal.contract,
+                                  choices.utc_offset.write_declaration(), write_outline(proposal));
+    return append_tables(head, proposal, choices) +
+           propose_time_zone(proposal.sheets[proposal.order.front()].collection, choices.time_zone);
 }
 
 }  // namespace design

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include <cstddef>
 #include <string>
-#include <vector>
 
 #include "design/names.hpp"
 #include "design/proposal.hpp"
@@ -10,9 +8,9 @@
 namespace design {
 
 /// Texts of the file appear only as string literals, never in a comment.
-std::string write_source(const std::string& name, const std::string& constants,
-                         const Proposal& proposal, const std::vector<std::size_t>& included,
-                         const Choices& choices);
+std::string write_source(const Proposal& proposal, const Choices& choices);
+/// Appends the tables of the proposal to a source, and notes it if the user has declined a history.
+std::string append_tables(std::string source, const Proposal& proposal, const Choices& choices);
 std::string write_collection(const ProposedSheet& sheet, const Choices& choices);
 
 /// These throw tables::ImportError if a source cannot have the choice.

@@ -12,6 +12,7 @@
 
 #include "base/loose_json.hpp"
 #include "design/file_survey.hpp"
+#include "design/history_edits.hpp"
 #include "design/member_uses.hpp"
 #include "design/proposed_source.hpp"
 #include "design/second_workbook/added_tables.hpp"
@@ -284,7 +285,7 @@ void apply_change(EditedCollection& edited, const RemoveForm& change) {
     edited.remove_translations(change.name);
 }
 
-void apply_change(EditedCollection& model, const AddTable& change) {
+std::string add_table(EditedCollection& model, const AddTable& change) {
     auto taken = list_taken_names(model.file());
     ProposedSheet sheet{.label = require_label(change.label)};
     const auto table =
@@ -303,9 +304,11 @@ void apply_change(EditedCollection& model, const AddTable& change) {
         .label = require_label(change.number_label), .kind = Kind::number, .is_key = true};
     sheet.number->name = members.add(sheet.number->label, sheet.singular);
 
-    const auto choices = follow_table(model.declared(), {});
+    const auto choices = follow_table(model.file(), model.collection(), {});
     sheet.role = choices.role;
     add_declaration(model.text(), {"collection"}, write_collection(sheet, choices));
+    const auto source = model.text().finish();
+    return choices.audit.keeps_history ? source : decline_histories(source, {sheet.collection});
 }
 
 }  // namespace design

@@ -25,6 +25,7 @@ void apply_change(EditedCollection& edited, const RemoveView& change);
 /// A new introduction also removes the translations of the old one.
 void apply_change(EditedCollection& edited, const SetForm& change);
 void apply_change(EditedCollection& edited, const RemoveForm& change);
-void apply_change(EditedCollection& model, const AddTable& change);
+/// Returns the changed source.
+std::string add_table(EditedCollection& model, const AddTable& change);
 
 }  // namespace design

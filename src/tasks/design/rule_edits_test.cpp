@@ -81,19 +81,15 @@ TEST(RuleEdits, add_choices_checks_and_sign_offs) {
 }
 
 TEST(RuleEdits, add_and_change_a_formula) {
-    const std::string until = R"("verb":"compute","label":"Valid to!",
-        "formula":{"left":"day","op":"months","right":"was"})";
-    EXPECT_THAT(
-        edit_proofs(
-            {until, R"("verb":"rename","member":"was","label":"Term")",
-             R"("verb":"compute","label":"Share","formula":{"left":"fee","op":"/","right":"3"})"}),
-        HasSubstr("valid_to = day + term months label \"Valid to!\";\n"
-                  "    share = round(round(fee, 9) / 3, 2);"));
-    EXPECT_THAT(
-        edit_proofs(
-            {until, R"("verb":"rename","member":"valid_to","label":"End")",
-             R"("verb":"compute","member":"end","formula":{"left":"day","op":"-","right":"7"})"}),
-        HasSubstr(R"(end = day - 7 days label "End" was valid_to;)"));
+    const std::string until =
+        R"j("verb":"compute","label":"Valid to!","formula":"EDATE(Day,Was)")j";
+    EXPECT_THAT(edit_proofs({until, R"("verb":"rename","member":"was","label":"Term")",
+                             R"("verb":"compute","label":"Share","formula":"Fee/3","decimals":2)"}),
+                HasSubstr("valid_to = day + term months label \"Valid to!\";\n"
+                          "    derived share = fee / 3;"));
+    EXPECT_THAT(edit_proofs({until, R"("verb":"rename","member":"valid_to","label":"End")",
+                             R"("verb":"compute","member":"end","formula":"Day-7")"}),
+                HasSubstr(R"(end = day - 7 days label "End" was valid_to;)"));
 }
 
 TEST(RuleEdits, add_a_collection_with_the_roles_of_another) {
@@ -123,9 +119,9 @@ TEST(RuleEdits, let_no_private_value_and_no_code_into_the_source) {
           R"("verb":"add_choice","member":"day","choices":["a"])",
           R"("verb":"add_sign_off","sign":{"meaning":"M","role":"a;"})",
           R"("verb":"add","label":"A","type":"number")",
-          R"("verb":"compute","label":"A","formula":{"left":"note","op":"+","right":"1"})",
-          R"("verb":"compute","label":"A","formula":{"left":"was","op":"+","right":"1;"})",
-          R"("verb":"compute","member":"fee","formula":{"left":"was","op":"+","right":"1"})"})
+          R"("verb":"compute","label":"A","formula":"Note+1")",
+          R"("verb":"compute","label":"A","formula":"Was+1;")",
+          R"("verb":"compute","member":"fee","formula":"Was+1")"})
         EXPECT_THROW(edit_proofs({members}), tables::ImportError) << members;
 }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "design/service.hpp"
 
-#include <algorithm>
 #include <chrono>
 #include <optional>
 #include <utility>
@@ -10,15 +9,16 @@
 #include "api/json_response.hpp"
 #include "client/changes/compared_contract.hpp"
 #include "client/client.hpp"
+#include "client/contracts/needed_switch.hpp"
 #include "client/contracts/role_limit.hpp"
 #include "client/contracts/upload_plan.hpp"
 #include "client/lists/collections.hpp"
 #include "client/node.hpp"
+#include "design/contract_room.hpp"
 #include "design/formulas/buttons/button_values.hpp"
 #include "design/formulas/formula_edits.hpp"
 #include "design/json/design_json.hpp"
 #include "design/json/edit_json.hpp"
-#include "design/partition.hpp"
 #include "design/second_workbook/extension.hpp"
 #include "design/source_edits.hpp"
 #include "design/upgrading/corrections.hpp"
@@ -60,52 +60,40 @@ api::Response refuse_design_body(const std::string& expected) {
                         "The body must be " + expected + ", which /v1/openapi.json describes.");
 }
 
-/// With a refusal, the page would have no form in which the user can leave columns out.
-void add_contracts(const Partition& partition, Json& proposal) {
-    Json::Array contracts;
-    if (partition) {
-        for (const auto& one : *partition)
-            contracts.push_back(Json::object({{"name", one.name}, {"source", one.source}}));
-    } else {
-        proposal.set("obstacle", tables::describe_remark(partition.error()));
-    }
-    proposal.set("contracts", std::move(contracts));
+/// Does what `start_time_limit` does, and refuses a network that must switch first.
+std::function<void()> start_design(const tables::TableCall& call) {
+    auto tick = start_time_limit(call);
+    if (const auto refusal =
+            client::describe_needed_switch(client::request_protocol_version(call.node)))
+        refuse("needs_switch", *refusal);
+    return tick;
 }
 
+/// A register that is too large is no refusal, because the page needs its form to leave columns
+/// out.
 api::Response answer_proposal(const tables::TableCall& call) {
     const std::string_view body = call.body;
     const auto end = body.find('\n');
-    const int generation = client::request_generation(call.node);
-    const bool has_trails = generation >= 3;
     Choices choices;
     try {
         choices = parse_choices(
-            base::parse_json(end <= kChoicesBytesMax ? body.substr(0, end) : "").value_or(Json{}),
-            has_trails);
+            base::parse_json(end <= kChoicesBytesMax ? body.substr(0, end) : "").value_or(Json{}));
     } catch (const client::RefusedError&) {
         return refuse_design_body("a line of at most 1 MiB, and then the file. The line has "
                                   "DesignChoices");
     }
-    const auto tick = start_time_limit(call);
-    if (const auto& audit = choices.audit;
-        !has_trails && (audit.keeps_history || audit.needs_reasons || audit.sign_off))
-        refuse("needs_protocol_3", "History, reasons and sign-offs need protocol version 3. The "
-                                   "admins switch with `jotchain network params "
-                                   "--protocol-version 3`.");
-    choices.has_protocol_4 = generation >= 5;
+    const auto tick = start_design(call);
     choices.retired = request_retired_names(call.node);
     const auto surveys = survey_file(body.substr(end + 1), choices, tick);
     Json described;
     if (choices.add_to.empty()) {
         auto proposal = propose(surveys, choices, tick);
-        const auto contracts = partition_register(surveys, proposal, choices, tick);
-        described = describe_proposal(surveys, proposal);
-        add_contracts(contracts, described);
+        fit_into_contract(surveys, proposal, choices, tick);
+        described = describe_proposal(surveys, proposal, choices);
     } else {
         const auto extension = extend_register(request_register(call.node, choices.add_to, tick),
                                                surveys, choices, tick);
-        described = describe_proposal(extension.surveys, extension.proposal);
-        add_contracts(extension.contracts, described);
+        described = describe_proposal(extension.surveys, extension.proposal, extension.choices);
         described.set("register", extension.description);
     }
     return api::json_response(Json::object({{"proposal", std::move(described)}}));
@@ -118,7 +106,6 @@ Json describe_errors(const std::vector<lang::Diagnostic>& diagnostics, const std
                                      {"line", one.position.line},
                                      {"message", one.message},
                                      {"text", lang::line_of(source, one.position.line)}}));
-        if (one.needs_protocol_4) list.back().set("needs_protocol", 4);
     }
     return Json::object({{"errors", std::move(list)}, {"source", source}});
 }
@@ -153,9 +140,9 @@ struct DraftOptions {
 };
 
 Json describe_draft(const client::Node& node, const registers::ContractDraft& contract,
-                    bool has_parts, const DraftOptions& options) {
+                    const DraftOptions& options) {
     auto draft = Json::object({{"functions", Json::Array{}}});
-    if (has_parts && options.signer) {
+    if (options.signer) {
         const lang::ContractParts parts{contract.payload, contract.functions, contract.source};
         draft.set("contract", parts.token);
         draft.set("uploads", client::plan_uploads(node, *options.signer, parts));
@@ -171,17 +158,16 @@ Json describe_draft(const client::Node& node, const registers::ContractDraft& co
 /// Does what `jotchain contract register` does before it signs, except that it runs no tests.
 Json compile_draft(const client::Node& node, const std::string& source, const DraftOptions& options,
                    const std::function<void()>& tick) try {
-    auto compiled = lang::compile(source, client::request_generation(node));
+    auto compiled = lang::compile(source);
     tick();
     if (!compiled) return describe_errors(compiled.error(), source);
     if (compiled->file.name.empty())
         refuse("no_contract", "The source must begin with `contract NAME`.");
     auto answer = Json::object({{"source", source}});
     registers::set_sentences(answer, "warnings", list_draft_warnings(compiled->file));
-    const bool has_parts = compiled->file.has_parts();
     const client::ComparedContract contract{node, {"", source, std::move(*compiled)}};
     const auto& difference = contract.difference;
-    auto draft = describe_draft(node, contract.draft, has_parts, options);
+    auto draft = describe_draft(node, contract.draft, options);
     draft.set("guards", difference.guards);
     registers::set_sentences(draft, "new_readers", difference.new_readers);
     registers::set_sentences(draft, "obstacles", difference.obstacles);
@@ -198,10 +184,9 @@ api::Response answer_template(const tables::TableCall& call, const Json& name,
                               const DraftOptions& options) {
     const auto* found = templates::find_built_in(name.string() != nullptr ? *name.string() : "");
     if (found == nullptr || found->sources.size() != 1) return refuse_design_body("a DesignSource");
-    const auto tick = start_time_limit(call);
+    const auto tick = start_design(call);
     const auto zone = registers::choose_utc_offset(client::request_registers(call.node), {});
-    const auto& file =
-        found->choose_sources(std::max(client::request_generation(call.node), 3)).front();
+    const auto& file = found->sources.front();
     const auto source = client::compile_template(file.path, file.text, zone, lang::kGeneration);
     return api::json_response(
         Json::object({{"compiled", compile_draft(call.node, source.text, options, tick)}}));
@@ -253,14 +238,13 @@ api::Response answer_compiler(const tables::TableCall& call) {
     if (source.size() > lang::kSourceBytesMax)
         return api::problem(413, "Payload Too Large",
                             "The source is larger than 1 MiB. Split the contract.");
-    const auto tick = start_time_limit(call);
+    const auto tick = start_design(call);
     check_grants(call.node, grants);
     for (auto& edit : edits)
         if (auto* added = std::get_if<AddTable>(&edit.change))
             added->retired = request_retired_names(call.node);
-    const auto next = edits.empty() ? CorrectedSource{source, {}}
-                                    : correct_source(edit_source(source, edits),
-                                                     client::request_generation(call.node));
+    const auto next =
+        edits.empty() ? CorrectedSource{source, {}} : correct_source(edit_source(source, edits));
     tick();
     auto compiled = compile_draft(call.node, next.source, *options, tick);
     if (compiled.find("draft") != nullptr)

@@ -12,6 +12,7 @@
 #include "design/edited_collection.hpp"
 #include "design/file_survey.hpp"
 #include "design/formulas/formula_edits.hpp"
+#include "design/history_edits.hpp"
 #include "design/member_edits.hpp"
 #include "design/retiring/table_edits.hpp"
 #include "design/rights/certificate_edits.hpp"
@@ -38,6 +39,13 @@ class ChangeWriter {
     }
     std::string operator()(const SetTimeZone& change) const {
         return declare_time_zone(source_, change.name);
+    }
+    std::string operator()(const DecideHistory& change) const {
+        return decide_history(source_, table_, change);
+    }
+    std::string operator()(const AddTable& change) const {
+        auto edited = open_table();
+        return add_table(edited, change);
     }
     std::string operator()(const ConvertColumn& change) const {
         auto edited = open_table();

@@ -97,8 +97,7 @@ bool run_set_formula(const Step& step) {
     const auto operand = model.declared.column(column.input).name;
     story.push_back(
         fmt::format("the admin sets {} = {} * {}", column.name, operand, column.factor));
-    product.edit(design::SetFormula{
-        old ? column.name : "", column.name, {operand, "*", std::to_string(column.factor)}});
+    product.store_formula(column.name, fmt::format("{} * {}", operand, column.factor), !old);
     if (!old) model.add_column(column);
     model.declared.column(column.id) = column;
     model.declared.column(column.input).is_pinned = true;

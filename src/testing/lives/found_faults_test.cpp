@@ -64,7 +64,7 @@ TEST(FoundFaults, a_locked_record_stays_outdated_after_a_hand_over) {
     ASSERT_EQ(product.create(act, {{"amount", "9"}}), std::nullopt);
     ASSERT_EQ(product.sign(act, "sign", "checked"), std::nullopt);
     EXPECT_FALSE(read_list(product, declared, 0).totals.at("total").is_marked);
-    product.edit(design::SetFormula{.column = "total", .calculation = {"amount", "*", "3"}});
+    product.store_formula("total", "amount * 3", false);
     ASSERT_EQ(product.call(act, "hand_over", Json::object({{"to", "beta"}})), std::nullopt);
     EXPECT_TRUE(read_list(product, declared, 0).totals.at("total").is_marked);
 }

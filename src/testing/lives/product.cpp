@@ -12,6 +12,8 @@
 #include "client/errors.hpp"
 #include "client/records.hpp"
 #include "client/sign_in.hpp"
+#include "design/edited_collection.hpp"
+#include "design/member_uses.hpp"
 #include "design/source_edits.hpp"
 #include "tables/import.hpp"
 
@@ -263,6 +265,17 @@ void Product::change_default(const Column& column, const std::string& value) con
     source.replace(source.find(old, source.find(' ' + column.name + ':')), old.size(),
                    " default " + write_literal(column.type, value));
     register_source(design::edit_source(source, {}));
+}
+
+void Product::store_formula(const std::string& column, const std::string& formula,
+                            bool is_new) const {
+    design::EditedCollection items{request_source(), "items"};
+    auto& text = items.text();
+    if (is_new)
+        text.add_after(items.list_members().back(), fmt::format("{} = {};", column, formula));
+    else
+        text.replace(design::find_formula(text, items.find_member(column)), formula);
+    register_source(design::edit_source(text.finish(), {}));
 }
 
 std::string Product::begin_conversion(const Column& next) const {

@@ -71,6 +71,8 @@ class Product {
     void edit_together(const std::vector<design::Change>& changes) const;
     /// The designer cannot do this, so it edits the source as a developer would.
     void change_default(const Column& column, const std::string& value) const;
+    /// The designer derives a formula whose input can be empty, so this edits the source too.
+    void store_formula(const std::string& column, const std::string& formula, bool is_new) const;
     /// Returns the name of the new member.  `next` still has the old one.
     [[nodiscard]] std::string begin_conversion(const Column& next) const;
 

@@ -26,8 +26,8 @@ def propose(*options: str, answer: str = "", code: int = 0, file: pathlib.Path =
 
 assert "--date-order dmy: 03/04/2027 = 2027-04-03" in propose("--yes", code=2)
 ANSWERS = ("--date-order", "dmy", *SHEETS)
-for given, message in [((*ANSWERS, "--sheet", "Read me", "--protocol-version", "2"),
-                        "it has no key. The column note is not the key, because row 3 repeats row 2."),
+for given, message in [((*ANSWERS, "--history", "--no-history"), "Pass only one."),
+                       ((*ANSWERS, "--no-history", "--erase-role", "officer"), "needs a history"),
                        ((*ANSWERS, "--type", "fee=decimal(1)"), "fee needs 2 to 9 decimals."),
                        ((*ANSWERS, "--sheet", "Other"), "has no sheet Other"),
                        ((*ANSWERS, "--public", "colour"), "has no column colour"),
@@ -42,7 +42,8 @@ assert "The sheet Read me is left out. No columns tell" in propose(*ANSWERS[:2],
 assert " fee: private" in propose(*ANSWERS, "--required", "fee", answer="n\n", code=1)
 assert "PUBLIC  tool?: ref tools;" in propose(*ANSWERS, answer="n\n", code=1) and not SOURCE.exists()
 printed = propose(*ANSWERS, "--public", "tools.maker", answer="y\n")
-assert "pass --history" in printed and "keep history" not in SOURCE.read_text()
+assert "stay until a wallet with the role admin erases them" in printed
+assert SOURCE.read_text().count("keep history {") == 2
 assert "already exists" in propose(*ANSWERS, "--yes", code=1)
 
 CSV = FOLDER / "rooms.csv"
@@ -55,7 +56,6 @@ for expected in ("the collection rooms.", "rent?: private decimal(3);", "the cel
                  "The column id is not the key, because row 3 has no valid value."):
     assert expected in shown, shown
 CSV.write_text("Guest,Came\nAnn,2027-03-01 13:45\nAnn,2027-03-01 13:45\n")
-assert "Pass --protocol-version 3 for a running number" in propose("--protocol-version", "2", file=CSV, code=2)
 shown = propose("visits", "--yes", file=CSV)
 assert "PUBLIC  key no: number" in shown and "came?: private time;" in shown, shown
 DESK = write_xlsx(FOLDER / "desk.xlsx", {"Rooms": ["Id;Floor", "R1;2"], "Calls": ["Who;Why", "Ann;Key", "Ann;Key"]})
@@ -71,7 +71,7 @@ OLD = ("--home", str(FOLDER / "old"))
 jotchain("wallet", "new", "--name", "Olga", *OLD)
 jotchain("network", "create", "--name", "old", "--single-admin", "--template", "none", "--earlier",
          "--protocol-version", 2, *OLD)
-assert "To accept that, pass --key rooms.name." in propose(*OLD, "--yes", file=CSV, code=2)
+assert "network params --protocol-version 3" in propose(*OLD, "--yes", file=CSV, code=1)
 
 node = create_network("tools", 1, template="none")[0].start("--alone", "--log-level", "trace")
 
@@ -91,9 +91,9 @@ assert node.get("/v1/state/tools/T1")["maker"] == "Kern" and node.get("/v1/state
 
 CASES = write_xlsx(FOLDER / "cases.xlsx", {"Cases": ["Id;State;Officer", "C1;open;Berg"]},
                    {"Cases!B2:B9": "open,closed", "Cases!C2:C9": "Lee,Berg"})
-shown = propose("scripted", "--protocol-version", "3", answer="y\n", file=CASES)
+shown = propose("scripted", answer="y\n", file=CASES)
 assert "pass --drop-downs" in shown and "closed" not in (FOLDER / "scripted.jot").read_text(), shown
-shown = propose("--protocol-version", "3", "--drop-downs", answer="y\n", file=CASES)
+shown = propose("--drop-downs", answer="y\n", file=CASES)
 assert "cases.state: open, closed" in shown and "Berg" not in (FOLDER / "cases.jot").read_text(), shown
 follow(shown)
 assert node.get("/v1/state/cases/C1")["officer"] == "2"
@@ -109,10 +109,10 @@ assert [(room["officer"], room.get("fee")) for room in rooms] == [("1", "14.29")
 key = node.api_key()
 added = request_design(node, key, {"add_to": "cases"}, b"Who,Hours\nLee,1\n")["proposal"]
 assert added["sheets"][0]["columns"][0]["type"] == "ref:officer_list", added
-choices = {"title": WORKBOOK.stem, "history": False, "sheets": [
+choices = {"title": WORKBOOK.stem, "sheets": [
     {"name": "Loans", "date_order": "dmy"}, {"name": "Read me", "left_out": True},
     {"name": "Tools", "columns": [{"index": 1, "public": True}]}]}
-source = request_design(node, key, choices, WORKBOOK.read_bytes())["proposal"]["contracts"][0]["source"]
+source = request_design(node, key, choices, WORKBOOK.read_bytes())["proposal"]["source"]
 assert source == SOURCE.read_text()
 assert request_design(node, key, {}, b"Id,Name\n1," + b"Hidden Name" * 20_000)["proposal"]["source"]
 assert request_design(node, key, {}, b"PK\3\4")["refusal"]["code"] == "unreadable"

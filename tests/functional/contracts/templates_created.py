@@ -33,24 +33,32 @@ assert [claims_of(action["token"]) | {"iat": 0} for action in functions] == [
 assert roles["give"] == ["reads_certificates", "reads_grades", "reads_students"]
 empty = create("empty", "--template", "none", "--open")[0]
 assert [action["action"] for action in list_first_actions(empty)] == ["set_roles"]
-old, output = create("old", "--template", "calibration", "--earlier", "--protocol-version", 1, code=2)
+EARLIER = TESTS / "contracts/calibration_protocol_2.jot"
+old, output = create("old", "--template", EARLIER, "--earlier", "--protocol-version", 1, code=2)
 assert "needs protocol version 2" in output and not (old.home / "registration_blocks.txt").exists()
 
-# A network of version 2 gets the earlier template, and takes every source without the newer declarations.
-second = create("second", "--template", "calibration", "--earlier", "--protocol-version", 2)[0].start("--alone")
+# A network of version 2 takes every source file without the newer declarations, and keeps its generation.
+second = create("second", "--template", EARLIER, "--earlier", "--protocol-version", 2)[0].start("--alone")
 PLAIN = "contract plain version 1; collection notes { key id: int; body: private int; create, delete by admin; }"
 (FOLDER / "plain.jot").write_text(PLAIN)
 (FOLDER / "kept.jot").write_text(PLAIN.replace("notes {", "notes keep history { erase by admin;"))
 assert "network params --protocol-version 3" in second.cli("contract", "register", FOLDER / "kept.jot", code=1)
-for source in FOLDER / "plain.jot", "membership":
+for source in FOLDER / "plain.jot", TESTS / "contracts/membership_protocol_2.jot":
     second.cli("contract", "register", source)
 for name in "calibration", "membership", "plain":
     assert second.get(f"/v1/contracts/{name}")["description"]["compiler"] == 2
     second.cli("contract", "verify", name)
+
+# The designer and the templates all give it the same refusal.
 key = second.api_key()
-proposed = request_design(second, key, {}, b"Id,Name\n1,A\n")["proposal"]["source"]
-assert not request_design(second, key, {"source": proposed})["compiled"]["draft"]["obstacles"]
-assert request_design(second, key, {"history": True}, b"Id\n1\n")["refusal"]["code"] == "needs_protocol_3"
+refusal = request_design(second, key, {}, b"Id,Name\n1,A\n")["refusal"]
+assert refusal["code"] == "needs_switch" and "network params --protocol-version 3`, and then" in refusal["message"]
+for request in {"source": PLAIN}, {"template": "documents"}:
+    assert request_design(second, key, request)["refusal"] == refusal
+(FOLDER / "rooms.csv").write_text("Id,Name\n1,A\n")
+for words in (("contract", "register", "notary"), ("contract", "new", "--from", FOLDER / "rooms.csv", "--yes"),
+              ("contract", "keep-history", "plain"), ("incident", "No power", "--from", "2025-03-01T08:00:00Z")):
+    assert refusal["message"] in second.cli(*words, code=1), words
 second.kill()
 
 # The output says how the founder gets an organisation.

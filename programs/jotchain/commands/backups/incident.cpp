@@ -7,6 +7,7 @@
 #include "client/clock.hpp"
 #include "client/contracts/contract_registration.hpp"
 #include "client/contracts/function_registration.hpp"
+#include "client/contracts/needed_switch.hpp"
 #include "client/errors.hpp"
 #include "client/lists/collections.hpp"
 #include "client/node.hpp"
@@ -67,15 +68,12 @@ statements::Incident choose_incident(const IncidentOptions& options, const Node&
 void require_incidents_contract(const Node& node, jose::Signer& signer) {
     const auto address = std::string{"/v1/contracts/"} + statements::kIncidents;
     if (node.find(address)) return;
-    const int generation = request_generation(node);
-    if (generation < 3)
-        throw RefusedError{"Incidents need protocol version 3. The admins switch with `jotchain "
-                           "network params --protocol-version 3`."};
+    require_switched(node);
     prepare_admin(node, signer);
     const auto& file = templates::find_built_in(statements::kIncidentsTemplate)->sources.front();
-    const auto source =
-        compile_template(file.path, file.text,
-                         registers::choose_utc_offset(request_registers(node), {}), generation);
+    const auto source = compile_template(file.path, file.text,
+                                         registers::choose_utc_offset(request_registers(node), {}),
+                                         lang::kGeneration);
     const ComparedContract compared{node, source};
     if (!compared.difference.obstacles.empty() || !compared.difference.takeovers.empty())
         throw RefusedError{"The contract for incidents conflicts with another one. `jotchain "

@@ -9,12 +9,13 @@
 
 #include "client/clock.hpp"
 #include "client/contract_source.hpp"
+#include "client/contracts/needed_switch.hpp"
 #include "client/user_files.hpp"
-#include "contract/role_limit.hpp"
+#include "contract/formats.hpp"
 #include "design/blocks/sheet_blocks.hpp"
 #include "design/columns/drop_downs.hpp"
+#include "design/contract_room.hpp"
 #include "design/names.hpp"
-#include "design/partition.hpp"
 #include "design/proposal.hpp"
 #include "design/second_workbook/extension.hpp"
 #include "node/files/file_versions.hpp"
@@ -35,12 +36,13 @@ namespace {
 design::AuditChoices choose_audit(const ProposalOptions& options) {
     auto audit = options.audit;
     const auto& sign_off = options.sign_off;
-    // Without the option, the source also suits a network of protocol version 2.
-    audit.keeps_history = options.keeps_history || options.history_years.has_value();
+    if (options.declines_history && (options.keeps_history || options.history_years))
+        throw UsageError{"--no-history contradicts --history and --history-years. Pass only one."};
+    if (options.declines_history) audit.keeps_history = false;
     if (!options.erase_role.empty()) audit.erase_role = options.erase_role;
     if (!audit.keeps_history && options.add_to.empty() &&
         audit.erase_role != design::kDefaultEraseRole)
-        throw UsageError{"--erase-role needs --history."};
+        throw UsageError{"--erase-role needs a history. Leave out --no-history."};
     if (sign_off.meaning.empty() && (sign_off.excludes_authors || sign_off.locks ||
                                      sign_off.role != design::SignOffChoices{}.role))
         throw UsageError{"--sign-role, --not-author and --locks need --sign MEANING."};
@@ -49,13 +51,13 @@ design::AuditChoices choose_audit(const ProposalOptions& options) {
     return audit;
 }
 
-int choose_generation(const ProposalOptions& options) {
-    if (options.protocol_version) return lang::choose_generation(*options.protocol_version);
+/// Without a node or a data directory, the source is for a new network.
+void require_switched_network(const ProposalOptions& options) {
     const auto& common = options.common;
     if (!options.add_to.empty() || !common.node_url.empty())
-        return request_generation(common.node());
-    const auto version = node::find_protocol_version(common.home);
-    return version ? lang::choose_generation(*version) : lang::kGeneration;
+        require_switched(common.node());
+    else if (const auto version = node::find_protocol_version(common.home))
+        require_switched(*version);
 }
 
 class ProposalCommand {
@@ -72,13 +74,11 @@ class ProposalCommand {
         // A script that answers the question has not seen the lists that it would publish.
         choices_.takes_drop_downs = options.takes_drop_downs || is_at_terminal();
         choices_.finds_keys_by_values = is_at_terminal();
-        const int generation = choose_generation(options);
-        choices_.has_protocol_3 = generation >= 3;
-        choices_.has_protocol_4 = generation >= 5;
-        choices_.stated = {!options.role.empty(), choices_.audit.keeps_history,
-                           !options.erase_role.empty(), choices_.audit.needs_reasons};
-        if (!options.numbered.empty() && !choices_.has_protocol_3)
-            throw UsageError{"--number needs --protocol-version 3."};
+        choices_.stated = {.role = !options.role.empty(),
+                           .history = options.keeps_history || options.declines_history ||
+                                      options.history_years,
+                           .erase_role = !options.erase_role.empty(),
+                           .reasons = choices_.audit.needs_reasons};
         choices_.other_sheets = {.date_order = options.date_order,
                                  .decimal_mark = options.decimal_mark};
         for (const auto& sheet : options.sheets)
@@ -112,18 +112,12 @@ class ProposalCommand {
         for (std::size_t index = 0; index < surveys_.size(); ++index)
             if (surveys_[index].is_left_out) print_table(index);
         require_complete_sheets();
-        const auto contracts = partition();
-        std::vector<std::string> paths;
-        paths.reserve(contracts.size());
-        for (const auto& one : contracts) paths.push_back(choose_path(one.name));
+        require_source();
+        const auto path = choose_path(proposal_.contract);
         for (const auto sheet : proposal_.order) print_table(sheet);
-        confirm(join(paths));
-        for (std::size_t part = 0; part < paths.size(); ++part)
-            write_text(paths[part], contracts[part].source);
-        if (paths.size() > 1)
-            print(fmt::format("The register has {} contracts. Keep their files in one folder: {}.",
-                              paths.size(), join(paths)));
-        print_next_steps(paths.front(), contracts);
+        confirm(path);
+        write_text(path, proposal_.source);
+        print_next_steps(path);
     }
 
   private:
@@ -302,35 +296,14 @@ class ProposalCommand {
             throw UsageError{
                 fmt::format("Every row of {} is faulty, so nothing was written. Row {}: {}",
                             sheet.label, fault->row, fault->remark.message)};
-        if (sheet.has_doubtful_key && options_.yes) {
-            std::string keys;
-            for (const auto column : sheet.key)
-                keys += fmt::format(" --key {}.{}", sheet.collection,
-                                    sheet.columns[column].member.name);
-            throw UsageError{
-                fmt::format("No column of {} looks like an id, and a running number needs protocol "
-                            "version 3. A key becomes public permanently. To accept that, pass{}.",
-                            sheet.label, keys)};
-        }
-        if (sheet.key.empty() && !sheet.number)
-            throw UsageError{fmt::format(
-                "No columns tell the rows of {} apart, so it has no key.{} Pass --protocol-version "
-                "3 "
-                "for a running number, add a column that gives each row its own number, or name "
-                "each column of a longer key with --key. If the sheet is no table, choose the "
-                "others with --sheet.",
-                sheet.label, write_key_fault(sheet))};
     }
 
-    [[nodiscard]] std::vector<design::ProposedContract> partition() {
+    void require_source() {
         if (proposal_.order.empty())
             throw RefusedError{"The file gives no valid register: all sheets are hidden. Choose "
                                "some with --sheet."};
-        auto contracts = extension_
-                             ? extension_->contracts
-                             : design::partition_register(surveys_, proposal_, choices_, [] {});
-        if (!contracts) throw RefusedError{contracts.error().message};
-        return std::move(*contracts);
+        if (!extension_) design::fit_into_contract(surveys_, proposal_, choices_, [] {});
+        if (proposal_.obstacle) throw RefusedError{proposal_.obstacle->message};
     }
 
     void print_table(std::size_t index) const {
@@ -348,11 +321,7 @@ class ProposalCommand {
                               audit.years > 0 ? fmt::format("for {} years, or ", audit.years) : "",
                               audit.erase_role));
         else if (std::ranges::any_of(proposal_.sheets, &design::ProposedSheet::has_private_members))
-            print(
-                "Nodes delete replaced private values. To keep them for an audit, pass --history.");
-        if (!options_.protocol_version && !choices_.has_protocol_3)
-            print("Running numbers, formulas and times of day need protocol version 3, which the "
-                  "network does not have.");
+            print("These tables keep no history, so nodes delete their replaced private values.");
         const bool has_lists = print_choices(proposal_, choices_.takes_drop_downs);
         if (options_.yes) return;
         require_yes("Write " + path + " with these public columns" +
@@ -360,8 +329,7 @@ class ProposalCommand {
                     "nothing was written");
     }
 
-    void print_next_steps(const std::string& path,
-                          const std::vector<design::ProposedContract>& contracts) const {
+    void print_next_steps(const std::string& path) const {
         std::vector<std::string> roles;
         for (const auto index : proposal_.order) {
             const auto& writers = proposal_.sheets[index].role;  // the last of several is enough
@@ -372,25 +340,16 @@ class ProposalCommand {
         for (const auto index : proposal_.order)
             if (proposal_.sheets[index].has_private_members())
                 roles.push_back("reads_" + proposal_.sheets[index].collection);
-        constexpr std::size_t kFounderRoles = 3;  // admin, miner and witness
-        const auto limit = contract::limit_wallet_roles(choices_.has_protocol_4 ? 4 : 3).count;
-        if (roles.size() + kFounderRoles > limit)
-            print_error(fmt::format(
-                "warning: Writing and reading all tables takes {} of the {} roles of a wallet. "
-                "That is too many for one that is also admin, miner and witness.",
-                roles.size(), limit));
         print("Created " + path + ". An admin registers it, gives its roles and imports the rows:");
         print("  jotchain contract register " + path);
         print("  jotchain roles WALLET --give " + join(roles, ","));
         if (const auto& sign_off = choices_.audit.sign_off)
             print("  jotchain roles WALLET --give " + sign_off->role);
-        for (const auto& one : contracts) {
-            const auto compiled = lang::compile(one.source).value();
-            for (const auto index : one.sheets) {
-                const ImportedTable table{options_.file, bytes_, surveys_.size() > 1,
-                                          design::names_other_block(surveys_[index].name)};
-                print("  " + write_import_command(table, proposal_.sheets[index], compiled));
-            }
+        const auto compiled = lang::compile(proposal_.source).value();
+        for (const auto index : proposal_.order) {
+            const ImportedTable table{options_.file, bytes_, surveys_.size() > 1,
+                                      design::names_other_block(surveys_[index].name)};
+            print("  " + write_import_command(table, proposal_.sheets[index], compiled));
         }
     }
 
@@ -407,6 +366,7 @@ class ProposalCommand {
 }  // namespace
 
 void create_contract_from_file(const std::string& name, const ProposalOptions& options) {
+    require_switched_network(options);
     try {
         ProposalCommand{name, options}.run();
     } catch (const tables::ImportError& error) {

@@ -32,8 +32,8 @@ struct ProposalOptions {
     std::string decimal_mark;
     RecordOptions records;
     std::optional<std::int64_t> history_years;
-    std::optional<std::int64_t> protocol_version;
     bool keeps_history = false;
+    bool declines_history = false;
     design::AuditChoices audit;  // the other options complete it
     design::SignOffChoices sign_off;
     bool takes_drop_downs = false;

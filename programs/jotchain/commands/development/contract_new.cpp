@@ -106,17 +106,15 @@ void add_contract_new(cli::CommandLine& line) {
                      "give private columns their choices, whose lists are public (default: only if "
                      "it asks at a terminal)");
     command.add_list("--omit COLUMN", from.omitted, "column to leave out");
-    command.add_number(
-        "--protocol-version NUMBER", from.protocol_version, {2, 4},
-        "of the network; 3 adds running numbers, formulas and times, and 4 has room for "
-        "100 sheets in one contract (default: that of the data directory, or else 4)");
     command.add_list("--number COLLECTION", from.numbered,
                      "collection whose key is a running number, although a column could be one");
     command.add_text("--role NAME", from.role, "role that may write (default: clerk)");
     command.add_list("--writer COLLECTION=ROLE", from.writers,
                      "role that may write this collection instead");
     command.add_flag("--history", from.keeps_history,
-                     "keep earlier private values until they are erased");
+                     "keep earlier private values until they are erased (default)");
+    command.add_flag("--no-history", from.declines_history,
+                     "let nodes delete replaced private values after a week");
     command.add_number("--history-years NUMBER", from.history_years, {1, lang::kHistoryYearsMax},
                        "keep them for at most this long");
     command.add_text("--erase-role NAME", from.erase_role,

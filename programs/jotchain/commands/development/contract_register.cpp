@@ -15,13 +15,14 @@
 #include "client/clock.hpp"
 #include "client/contracts/contract_registration.hpp"
 #include "client/contracts/function_registration.hpp"
-#include "client/contracts/register_parts.hpp"
+#include "client/contracts/needed_switch.hpp"
+#include "client/contracts/role_limit.hpp"
 #include "client/errors.hpp"
 #include "client/node.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/records.hpp"
+#include "client/sealing.hpp"
 #include "client/wallets/wallet_files.hpp"
-#include "lang/registers/outline.hpp"
 #include "lang/utc_offset.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
@@ -90,67 +91,31 @@ std::vector<std::string> find_changed_formulas(const Node& node, const ComparedC
     return names;
 }
 
-/// The command gives no roles, so it assumes the usual ones.  A source without an outline only gets
-/// a warning, because earlier releases have registered it.
+/// Returns the roles with which the node reads all tables, and this wallet imports them.
+RoleGrants list_import_roles(const Node& node, const std::string& wallet,
+                             const lang::Contract& contract) {
+    RoleGrants grants;
+    grants[base::loose::text_or_empty(node.get("/v1/status"), "wallet")] = grants[wallet] =
+        find_reader_roles(contract.file);
+    for (const auto& action : contract.actions)
+        if (action.name.starts_with("create_") && action.roles.size() == 1)
+            grants[wallet].insert(action.roles.front());
+    return grants;
+}
+
+/// The command gives no roles, so it assumes the usual ones.  A later version only gets a warning,
+/// because the roles of its register are in use already.
 void check_import_roles(const ContractRegisterOptions& options, const jose::Signer& signer,
-                        const std::vector<Source>& parts) {
-    const auto& file = parts.front().contract.file;
+                        const lang::Contract& contract) {
     if (options.has_other_readers) return;
     const auto& node = options.common.node();
     const auto wallet = text_of(request_own_wallet(node, signer), "id");
-    const auto excess = find_role_excess(node, list_import_roles(node, wallet, parts));
+    const auto excess = find_role_excess(node, list_import_roles(node, wallet, contract));
     if (!excess) return;
-    if (file.version > 1 || !lang::read_outline(file))
-        return print_error("warning: " + excess->describe());
+    if (contract.file.version > 1) return print_error("warning: " + excess->describe());
     throw RefusedError{"Nothing was registered. " + excess->describe() +
                        " Leave out tables, or first take roles away. If other wallets will read "
                        "and write the tables, add --other-readers."};
-}
-
-void report_parts(const std::vector<std::string>& proposals, bool json) {
-    if (json)
-        print_json(Json::object({{"applied", proposals.empty()},
-                                 {"ids", Json::Array(proposals.begin(), proposals.end())}}));
-    else if (proposals.empty())
-        print("All contracts of the register are registered.");
-    else
-        print("Proposed. More than one admin must approve: jotchain approve " +
-              join(proposals, " "));
-}
-
-/// Each contract needs a transaction of its own, so all are checked before the first one is sent.
-void register_parts(const ContractRegisterOptions& options, const std::vector<Source>& parts) {
-    const auto& common = options.common;
-    const auto& node = common.node();
-    const auto signer = open_wallet(common);
-    prepare_admin(node, *signer);
-    std::vector<std::string> proposals;
-    std::vector<std::pair<const Source*, ComparedContract>> missing;
-    for (const auto& part : parts) {
-        ComparedContract contract{node, part};
-        if (contract.is_registered) continue;
-        if (auto id = find_contract_proposal(node, contract); !id.empty()) {
-            proposals.push_back(std::move(id));
-            continue;
-        }
-        check_registration(options, contract.difference);
-        missing.emplace_back(&part, std::move(contract));
-    }
-    if (!missing.empty()) check_import_roles(options, *signer, parts);
-    try {
-        for (const auto& [part, contract] : missing) {
-            if (!common.json) print(contract.heading);
-            const auto sent =
-                submit_or_propose(*signer, node, upload_contract(node, *signer, *part, contract));
-            wait_until_saved(node, sent.id, kBlockWaitSeconds);
-            if (sent.is_proposal) proposals.push_back(sent.id);
-        }
-    } catch (...) {
-        if (!proposals.empty() && !common.json) report_parts(proposals, false);
-        print_error("note: The register is not complete. To finish it, run this command again.");
-        throw;
-    }
-    report_parts(proposals, common.json);
 }
 
 void register_as_unit(const ContractRegisterOptions& options, const Source& source) {
@@ -172,7 +137,7 @@ void register_as_unit(const ContractRegisterOptions& options, const Source& sour
         return;
     }
     check_registration(options, contract.difference);
-    check_import_roles(options, *signer, {source});
+    check_import_roles(options, *signer, source.contract);
     // The report of a proposal has these sentences.
     if (!common.json && list_of(node.get("/v1/state/roles/admin"), "wallets").size() == 1) {
         print(contract.heading);
@@ -204,11 +169,11 @@ void print_reader_notes(const lang::File& file) {
 /// A file has precedence over a template with its name.
 Source compile_file_or_template(const std::string& name, const cli::CommonOptions& common) {
     const auto* built_in = templates::find_built_in(name);
-    const int generation = request_generation(common.node());
     if (built_in == nullptr || built_in->sources.size() != 1 ||
         std::filesystem::is_regular_file(name))
-        return compile_file(name, generation);
-    const auto& [path, text] = built_in->choose_sources(generation).front();
+        return compile_file(name, request_generation(common.node()));
+    require_switched(common.node());
+    const auto& [path, text] = built_in->sources.front();
     // A higher version keeps the day of the registered one.
     const auto contract = lang::compile(text).value().file.name;
     const auto registered = common.node().find("/v1/contracts/" + contract);
@@ -220,28 +185,22 @@ Source compile_file_or_template(const std::string& name, const cli::CommonOption
     return compile_template(
         path, templates::avoid_taken_names(contract, std::string{text}, find_owner),
         registered ? registers::parse_register(*registered)->utc_offset : find_utc_offset(),
-        generation);
+        lang::kGeneration);
 }
 
 void register_source(const ContractRegisterOptions& options, const Source& source) {
     const auto& common = options.common;
     const auto& node = common.node();
-    const auto parts = compile_register_parts(node, source);
-    for (const auto& part : parts) {
-        if (parts.size() > 1 && part.contract.tests.empty()) continue;
-        const auto tests = run_tests(part);
-        (common.json ? print_error : print)(tests.text);
-        if (tests.failed > 0) throw RefusedError{"Nothing was registered, because tests failed."};
-    }
+    const auto tests = run_tests(source);
+    (common.json ? print_error : print)(tests.text);
+    if (tests.failed > 0) throw RefusedError{"Nothing was registered, because tests failed."};
     if (const auto feature = find_version_2_feature(source.contract); !feature.empty())
         require_version_2(node, "This contract uses " + feature + ", and so it");
     if (source.contract.file.name.empty() || !has_version_2(node))
         register_single_functions(options, source);
-    else if (parts.size() > 1)
-        register_parts(options, parts);
     else
         register_as_unit(options, source);
-    for (const auto& part : parts) print_reader_notes(part.contract.file);
+    print_reader_notes(source.contract.file);
 }
 
 }  // namespace
@@ -258,8 +217,8 @@ void add_contract_register(cli::CommandLine& line) {
              "Only admins can do this. The command first runs the tests of the contract. One "
              "approval switches all its actions, and retires those that it no longer has. "
              "Without `contract NAME` in the source, or in protocol version 1, each action "
-             "is a single function. If a new register has several contracts, it also registers the "
-             "other ones, from the same folder. After an interruption, run the command again.",
+             "is a single function. A built-in template needs protocol version 4. After an "
+             "interruption, run the command again.",
          .example = "jotchain contract register library.jot"});
     auto& options = command.make_options<ContractRegisterOptions>();
     command

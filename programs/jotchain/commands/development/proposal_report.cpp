@@ -73,14 +73,6 @@ std::string explain_omission(const design::SheetSurvey& survey) {
     return text;
 }
 
-}  // namespace
-
-std::string name_type(const design::PossibleType& type, const design::Proposal& proposal) {
-    return type.kind == design::Kind::ref && !type.has_list_table && type.registered.empty()
-               ? "ref:" + proposal.sheets[type.target].collection
-               : type.name();
-}
-
 std::string write_key_fault(const design::ProposedSheet& sheet) {
     const auto& [count, row, same_as] = sheet.key_faults;
     if (count == 0) return {};
@@ -92,6 +84,14 @@ std::string write_key_fault(const design::ProposedSheet& sheet) {
                            name.empty() ? fmt::format("#{}", *column + 1) : name, fault);
     }
     return fmt::format(" Rows without a key of their own: {}. In the key, {}.", count, fault);
+}
+
+}  // namespace
+
+std::string name_type(const design::PossibleType& type, const design::Proposal& proposal) {
+    return type.kind == design::Kind::ref && !type.has_list_table && type.registered.empty()
+               ? "ref:" + proposal.sheets[type.target].collection
+               : type.name();
 }
 
 void print_sheet(const design::SheetSurvey& survey, const design::Proposal& proposal,

@@ -11,9 +11,6 @@ namespace programs {
 /// Returns the type as `--type` takes it, such as `ref:people`.
 std::string name_type(const design::PossibleType& type, const design::Proposal& proposal);
 
-/// Returns a sentence about the first row without a key of its own, or nothing.
-std::string write_key_fault(const design::ProposedSheet& sheet);
-
 /// Prints a table, or why it is left out.  `name` is that with which an option chooses it, and is
 /// empty if it needs none.
 void print_sheet(const design::SheetSurvey& survey, const design::Proposal& proposal,

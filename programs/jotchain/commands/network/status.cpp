@@ -461,6 +461,16 @@ base::Json find_network(const cli::CommonOptions& common) {
     }
 }
 
+void print_undecided_histories(const Json& network) {
+    const Json& undecided = base::loose::member_or_null(network, "undecided_histories");
+    for (const Json& one : base::loose::items_or_none(undecided))
+        print_error(fmt::format(
+            "note: These tables keep no history, so nodes delete their replaced private values "
+            "after a week: {0}. An admin gives them one with `jotchain contract keep-history {1}`, "
+            "or adds --decline if they need none.",
+            fmt::join(texts_of(one, "tables"), ", "), text_of(one, "contract")));
+}
+
 void show_status(const cli::CommonOptions& common) {
     const auto status = request_status(common);
     const auto advice = texts_of(status, "advice");
@@ -471,8 +481,10 @@ void show_status(const cli::CommonOptions& common) {
                              : "The node needs attention. The end of this output says what to do.");
         print_status(status, describe_sites(common.node()));
     }
-    if (const auto network = find_network(common); network.find("contract_notices"))
+    const auto network = find_network(common);
+    if (network.find("contract_notices"))
         for (const auto& text : texts_of(network, "contract_notices")) print_error("note: " + text);
+    print_undecided_histories(network);
     if (const Json* restore = status.find("restore"))
         print_error(
             "note: A restore may have lost the changes from " +

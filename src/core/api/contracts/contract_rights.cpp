@@ -13,6 +13,8 @@
 #include "api/status/change_warnings.hpp"
 #include "base/loose_json.hpp"
 #include "lang/compiler.hpp"
+#include "lang/parser.hpp"
+#include "lang/registers/declined_history.hpp"
 #include "lang/registers/faults.hpp"
 #include "ledger/actions.hpp"
 #include "ledger/contracts/records.hpp"
@@ -120,7 +122,7 @@ std::string describe_rights_faults(const registers::Register& contract, const st
     if (faults.size() > kNamedFaultsMax)
         faults.erase(faults.begin() + kNamedFaultsMax, faults.end());
     for (const auto& fault : faults) {
-        const auto& [position, message, hint, is_warning, needs_protocol_4] = fault.diagnostic;
+        const auto& [position, message, hint, is_warning] = fault.diagnostic;
         text += fmt::format(" Line {}: {}{}{}.", position.line, message, hint.empty() ? "" : "; ",
                             hint);
     }
@@ -164,6 +166,26 @@ std::vector<Notice> list_template_upgrades(const ledger::State& state) {
             upgrade != nullptr && !contract->is_retired)
             notices.emplace_back(upgrade->notice, contract->name);
     return notices;
+}
+
+Json::Array describe_undecided_histories(const ledger::State& state) {
+    const auto forgets = [](const registers::Table& table) {
+        return !table.history &&
+               std::ranges::any_of(table.columns, &registers::Column::has_private_part);
+    };
+    Json::Array described;
+    for (const auto& contract : registers::list_registers(state)) {
+        if (contract->is_retired || std::ranges::none_of(contract->tables, forgets)) continue;
+        std::vector<lang::Diagnostic> errors;  // no rule checks a stored source
+        const auto file =
+            lang::parse(ledger::find_contract_source(state, contract->source_id).value(), errors);
+        if (!errors.empty()) continue;
+        if (const auto names = lang::list_undecided_histories(file); !names.empty())
+            described.push_back(
+                Json::object({{"contract", contract->name},
+                              {"tables", Json::Array(names.begin(), names.end())}}));
+    }
+    return described;
 }
 
 std::vector<Notice> list_rights_notices(const ledger::State& state) {

@@ -39,4 +39,7 @@ std::vector<Notice> list_rights_notices(const ledger::State& state);
 /// protocol version 4.
 std::vector<Notice> list_template_upgrades(const ledger::State& state);
 
+/// Returns the member `undecided_histories` of `GET /v1/network`.
+base::Json::Array describe_undecided_histories(const ledger::State& state);
+
 }  // namespace api

@@ -273,6 +273,7 @@ Json network_document(const engine::View& view, const NodeInfo& info) {
     return Json::object({{"contract_notices", std::move(notices)},
                          {"contract_upgrades", std::move(upgrades)},
                          {"contract_faults", std::move(faults)},
+                         {"undecided_histories", describe_undecided_histories(view.tip->state)},
                          {"unguarded_roles", Json::Array(unguarded.begin(), unguarded.end())},
                          {"difficulty", view.tip->header().difficulty},
                          {"founder", *genesis.header().network->find("founder")},

@@ -16,6 +16,8 @@ namespace {
 constexpr std::string_view kContractsConstant = "REGISTER_CONTRACTS";
 constexpr std::string_view kTablesConstant = "REGISTER_TABLES";
 
+}  // namespace
+
 std::vector<std::string> read_listed_names(const File& file, std::string_view constant) {
     const auto found = std::ranges::find(file.constants, constant, &Constant::name);
     if (found == file.constants.end() || found->value.kind != Expr::Kind::text) return {};
@@ -28,8 +30,6 @@ std::vector<std::string> read_listed_names(const File& file, std::string_view co
     }
     return names;
 }
-
-}  // namespace
 
 std::string RegisterOutline::write_constants() const {
     return fmt::format("const {} = \"{}\";\nconst {} = \"{}\";\n", kContractsConstant,

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-// A register can consist of several contracts.  Each of them names the whole in two constants:
+// The outline of a register names its contracts, and the order of its tables, in two constants:
 //
 //     const REGISTER_CONTRACTS = "workshop, workshop_part_2";
 //     const REGISTER_TABLES = "loans, tools, rooms";
 //
-// They are constants and no new syntax, so that earlier releases can read such a source.
+// A new register has one contract.  One that was designed before protocol version 4 can have
+// several, and each of them has the whole outline.
 #pragma once
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "lang/syntax.hpp"
@@ -20,6 +22,10 @@ struct RegisterOutline {
 
     [[nodiscard]] std::string write_constants() const;
 };
+
+/// Returns the names in a constant such as "loans, tools".  Returns none if the file lacks the
+/// constant, or if it is not a list of different names.
+std::vector<std::string> read_listed_names(const File& file, std::string_view constant);
 
 /// Returns nothing unless both constants list different names, and the contract is among them.
 std::optional<RegisterOutline> read_outline(const File& file);

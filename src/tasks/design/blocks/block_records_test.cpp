@@ -24,8 +24,7 @@ using testing::Not;
 /// odd row that stays a record is `kept`.
 std::vector<std::string> describe_blocks(const std::string& file, const SheetChoices& chosen = {}) {
     std::vector<std::string> lines;
-    for (const auto& survey :
-         survey_file(file, {.other_sheets = chosen, .has_protocol_3 = true}, [] {})) {
+    for (const auto& survey : survey_file(file, {.other_sheets = chosen}, [] {})) {
         auto line = sheets::write_range(survey.range) + ' ';
         line +=
             survey.is_left_out
@@ -40,7 +39,7 @@ std::vector<std::string> describe_blocks(const std::string& file, const SheetCho
 }
 
 std::string propose_source(const std::string& file, const SheetChoices& chosen = {}) {
-    const Choices choices{.title = "Club", .other_sheets = chosen, .has_protocol_3 = true};
+    const Choices choices{.title = "Club", .other_sheets = chosen};
     return propose(survey_file(file, choices, [] {}), choices).source;
 }
 
@@ -365,7 +364,7 @@ TEST(BlocksOfSheet, can_be_the_source_of_a_drop_down) {
     const auto file = sheets::make_xlsx(
         {{cells + "<dataValidations><dataValidation type='list' sqref='B2:B50'>"
                   "<formula1>$D$2:$D$3</formula1></dataValidation></dataValidations>"}});
-    const Choices choices{.has_protocol_3 = true, .takes_drop_downs = true};
+    const Choices choices{.takes_drop_downs = true};
     EXPECT_THAT(propose(survey_file(file, choices, [] {}), choices).source,
                 HasSubstr("kind?: ref tariff_a;"));
 }

@@ -37,7 +37,7 @@ std::vector<int> list_imported_rows(const std::string& file, const SheetSurvey& 
 TEST(DrawnSheets, get_no_question_if_they_are_clean) {
     for (unsigned seed = 0; seed < kDrawnSheets; ++seed) {
         const DrawnSheet drawn{seed, true};
-        const auto surveys = survey_file(drawn.write_file(), {.has_protocol_3 = true}, [] {});
+        const auto surveys = survey_file(drawn.write_file(), {}, [] {});
         SCOPED_TRACE(fmt::format("seed {}\n{}", seed, drawn.write_text()));
         EXPECT_EQ(surveys[0].row_numbers, drawn.records);
         EXPECT_TRUE(surveys.size() == 1 && surveys[0].questions.empty() &&
@@ -52,7 +52,7 @@ TEST(DrawnSheets, publish_only_their_own_numbers_and_do_not_refer_to_each_other)
         DrawnSheet other{seed + (seed % 2), true};
         other.repeat_id();
         SCOPED_TRACE(fmt::format("seed {}\n{}{}", seed, one.write_text(), other.write_text()));
-        const Choices choices{.has_protocol_3 = true, .finds_keys_by_values = seed % 3 > 0};
+        const Choices choices{.finds_keys_by_values = seed % 3 > 0};
         const auto file = make_workbook({{"Altos", one.table}, {"Tenors", other.table}});
         for (const auto& sheet : propose(survey_file(file, choices, [] {}), choices).sheets)
             for (const auto& column : sheet.columns) {
@@ -79,7 +79,7 @@ TEST(DrawnSheets, gain_no_record_and_lose_none_without_a_note) {
         const DrawnSheet drawn{seed, false};
         SCOPED_TRACE(fmt::format("seed {}\n{}", seed, drawn.write_text()));
         const auto file = drawn.write_file();
-        Choices choices{.has_protocol_3 = true};
+        Choices choices;
         const auto survey = [&] {
             // A side table can be the larger one.
             const auto all = survey_file(file, choices, [] {});

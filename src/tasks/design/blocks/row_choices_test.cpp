@@ -24,7 +24,6 @@ constexpr const char* kTwoLists = "Singer,May,June\nAnsa Rell,y,n\nBero Tamm,n,y
 Choices choose_rows(SheetChoices chosen) {
     return {.title = "Club",
             .sheets = {{"", std::move(chosen)}},
-            .has_protocol_3 = true,
             .keeps_doubtful_rows = true,
             .wants_pictures = true};
 }
@@ -101,7 +100,7 @@ TEST(SheetPicture, keeps_rows_after_the_end_only_for_a_user_who_sees_it) {
     const std::string file = "Name,Hours,Pay\nAnna Berg,3,23\nTom Fuchs,7,41\nLea Roth,2,17\n"
                              "Jan Vogel,9,58\n\nPlan,45,320\n";
     EXPECT_EQ(write_roles(*survey_with(file)[0].picture), "HRRRRR?");
-    EXPECT_EQ(survey_file(file, {.has_protocol_3 = true}, [] {})[0].rows, 4U);
+    EXPECT_EQ(survey_file(file, {}, [] {})[0].rows, 4U);
 }
 
 TEST(SheetPicture, is_part_of_an_import_only_if_that_leaves_something_out) {

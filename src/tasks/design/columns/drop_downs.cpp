@@ -149,7 +149,7 @@ std::optional<std::size_t> add_list_table(SheetSurvey table, std::vector<SheetSu
     });
     if (same == surveys.end()) {
         if (std::cmp_greater_equal(std::ranges::count(surveys, false, &SheetSurvey::is_left_out),
-                                   limit_sheets(choices)))
+                                   kSheetsMax))
             return std::nullopt;
         table.is_left_out =
             choices.sheets.contains(table.name) && choices.of(table.name).is_left_out == true;
@@ -212,7 +212,7 @@ bool has_plain_list(const ColumnSurvey& column) {
 }
 
 bool may_get_list_table(const ColumnSurvey& column, const Choices& choices) {
-    if (!choices.takes_drop_downs || !choices.has_protocol_3 || !column.drop_down) return false;
+    if (!choices.takes_drop_downs || !column.drop_down) return false;
     const auto& values = column.drop_down->values;
     const auto is_name = [](const std::string& value) {
         return contract::is_record_key(value) && !tables::has_only_digits(value);

@@ -43,10 +43,7 @@ class KeyChooser {
         bool is_affected = false;
         for (std::size_t column = 0; column < surveys_[index].columns.size(); ++column) {
             const bool is_key = std::ranges::contains(sheet.key, column);
-            // Before version 3, no running number can take its place.
-            if (chosen.of(column).is_key || (is_key && !choices_.has_protocol_3) ||
-                !references_.clearly_refers({index, column}))
-                continue;
+            if (chosen.of(column).is_key || !references_.clearly_refers({index, column})) continue;
             if (!is_key || chosen.has_number != false) chosen.columns[column].is_left_out = true;
             is_affected = is_affected || is_key || sheet.missed_key == column ||
                           sheet.possible_key == column || references_.is_target({index, column});
@@ -54,7 +51,6 @@ class KeyChooser {
         if (!is_affected) return;
         sheet.key_faults = {};
         sheet.missed_key.reset();
-        if (!choices_.has_protocol_3) return;
         sheet.key.clear();
         sheet.number.reset();
         choose(index, chosen);
@@ -64,9 +60,8 @@ class KeyChooser {
     void propose_key(const SheetSurvey& survey, const SheetChoices& chosen,
                      ProposedSheet& sheet) const {
         const auto [id, doubtful] =
-            choose_row_id(survey, sheet.label, chosen, surveys_,
-                          choices_.finds_keys_by_values && choices_.has_protocol_3);
-        if (choices_.has_protocol_3 && chosen.has_number.value_or(!id))
+            choose_row_id(survey, sheet.label, chosen, surveys_, choices_.finds_keys_by_values);
+        if (chosen.has_number.value_or(!id))
             sheet.number = {.kind = Kind::number, .is_key = true};
         else
             sheet.key =

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <optional>
 #include <string>
 
 #include "design/proposal.hpp"
@@ -18,9 +19,9 @@ using testing::HasSubstr;
 using testing::Not;
 
 Proposal propose_titled(const std::string& title, const std::string& file,
-                        bool has_protocol_3 = true) {
-    const Choices choices{
-        .title = title, .other_sheets = {.header_row = 1}, .has_protocol_3 = has_protocol_3};
+                        std::optional<bool> has_number = {}) {
+    const Choices choices{.title = title,
+                          .other_sheets = {.header_row = 1, .has_number = has_number}};
     return propose(survey_file(file, choices, [] {}), choices);
 }
 
@@ -74,10 +75,8 @@ TEST(RowIds, are_not_needed_for_a_reference_by_name) {
 
 /// Returns the source, and then the codes of the questions.
 std::string propose_keys(const std::string& file, bool by_values, const SheetChoices& chosen = {}) {
-    const Choices choices{.title = "Members",
-                          .other_sheets = chosen,
-                          .has_protocol_3 = true,
-                          .finds_keys_by_values = by_values};
+    const Choices choices{
+        .title = "Members", .other_sheets = chosen, .finds_keys_by_values = by_values};
     const auto proposal = propose(survey_file(file, choices, [] {}), choices);
     auto text = proposal.source;
     for (const auto& sheet : proposal.sheets)
@@ -127,7 +126,7 @@ TEST(RowIds, need_an_answer_if_other_sheets_could_refer_to_them) {
     EXPECT_EQ(propose_keys(file, true), "?possible_key");
 }
 
-TEST(RowIds, leave_a_doubt_where_no_running_number_is_possible) {
+TEST(RowIds, leave_a_doubt_if_the_user_declines_a_running_number) {
     EXPECT_TRUE(propose_titled("Members", "Name\nAnn\nBo\n", false).sheets[0].has_doubtful_key);
 }
 

@@ -44,7 +44,7 @@ std::vector<PossibleType> TypeChooser::list(const std::vector<std::size_t>& key)
     offer_kind(Kind::string);
     if (!sheet_.list_of.empty()) return types;
     if (is_key && key.size() == 1 && column_.series && !column_.has_zero &&
-        choices_.has_protocol_3 && (!column_.looks_dated || chosen_.type == "number"))
+        (!column_.looks_dated || chosen_.type == "number"))
         types.push_back({Kind::number});
     for (const auto kind : {Kind::text, Kind::integer, Kind::decimal, Kind::date, Kind::boolean})
         if (!is_key || kind == Kind::date || (kind == Kind::integer && key.size() > 1))
@@ -56,7 +56,7 @@ std::vector<PossibleType> TypeChooser::list(const std::vector<std::size_t>& key)
         else
             offer(fit_values(sheet_, column_, {Kind::choice}, hash_texts(values)));
     }
-    if (choices_.has_protocol_3 && column_.has_time_of_day && !is_key) offer_kind(Kind::time);
+    if (column_.has_time_of_day && !is_key) offer_kind(Kind::time);
     const auto listed = references_.find_listed(place_);
     if (listed) types.push_back(*listed);
     for (const auto& type : references_.list(place_))

@@ -19,7 +19,7 @@ namespace design {
 namespace {
 
 std::string describe_third_formula(const sheets::XlsxParts& parts) {
-    const Choices choices{.has_protocol_3 = true};
+    const Choices choices;
     const auto surveys = survey_file(sheets::make_xlsx(parts), choices, [] {});
     const auto proposal = propose(surveys, choices);
     EXPECT_TRUE(lang::compile(proposal.source)) << proposal.source;

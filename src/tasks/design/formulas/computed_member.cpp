@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
 #include <utility>
 
 #include "contract/formats.hpp"
@@ -69,10 +68,6 @@ Term read_column_formula(std::string_view formula, const std::string& name,
     return is_unchanged ? typed : add_blank_guards(typed, scope);
 }
 
-Term make_rounded_term(const Term& term, int decimals) {
-    return lang::make_term(Operation::round, {term, lang::make_number_term(decimals)});
-}
-
 bool is_storable_step(const Term& term, const lang::FormulaTables& all) {
     const bool is_date = term.type.is(TermType::Kind::date);
     const bool has_fraction =
@@ -114,26 +109,6 @@ Member describe_computed(const Member& column, const Term& term, TermType type) 
             .result = to_member_kind(type)};
 }
 
-[[noreturn]] void refuse_calculation() {
-    refuse_formula("bad_formula", "A formula calculates with public numbers, or adds days or "
-                                  "months to a public date.");
-}
-
-Term read_calculation(const Calculation& calculation) {
-    const std::map<std::string, Operation> signs{{"+", Operation::add},
-                                                 {"-", Operation::subtract},
-                                                 {"*", Operation::multiply},
-                                                 {"/", Operation::divide},
-                                                 {"months", Operation::add_months}};
-    auto left = lang::parse_term(calculation.left);
-    const auto right = lang::parse_term(calculation.right);
-    if (!left || !right || left->size + right->size > 2 || !signs.contains(calculation.sign))
-        refuse_calculation();
-    // The language would drop the remainder of whole numbers.
-    if (calculation.sign == "/") left = make_rounded_term(*left, contract::kDeclaredDecimalsMax);
-    return lang::make_term(signs.at(calculation.sign), {*left, *right});
-}
-
 }  // namespace
 
 bool is_storable(const Term& term, const lang::FormulaTables& all) {
@@ -167,20 +142,6 @@ Member make_computed_member(std::string_view formula, const Member& column, Form
         return member;
     } catch (const FormulaMistake& mistake) {
         refuse_mistake(mistake, scope);
-    }
-}
-
-Member make_calculated_member(const Calculation& calculation, const Member& column,
-                              FormulaScope scope, const std::string& collection) {
-    try {
-        auto term = check_as_column(read_calculation(calculation), column.name, scope, collection);
-        if (!is_storable(term, scope.tables)) refuse_calculation();
-        auto type = term.type;
-        if (type.decimals > 0) type.decimals = static_cast<int>(column.decimals);
-        if (type != term.type) term = make_rounded_term(term, type.decimals);
-        return describe_computed(column, term, type);
-    } catch (const FormulaMistake&) {
-        refuse_calculation();
     }
 }
 

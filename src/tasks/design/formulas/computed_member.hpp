@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
-#include "design/edit.hpp"
 #include "design/formulas/scope.hpp"
+#include "design/member.hpp"
 
 namespace design {
 
@@ -15,11 +15,6 @@ namespace design {
 /// Throws tables::ImportError.
 Member make_computed_member(std::string_view formula, const Member& column, FormulaScope scope,
                             const std::string& collection, std::optional<std::size_t> decimals);
-
-/// The same for the two operands that the API has taken since release 0.4.0.  The result is always
-/// stored, and a decimal gets `column.decimals`.
-Member make_calculated_member(const Calculation& calculation, const Member& column,
-                              FormulaScope scope, const std::string& collection);
 
 /// Whether a checked term means the same as a stored formula, apart from empty inputs and the
 /// rounding of quotients.

@@ -57,13 +57,12 @@ void supersede_stored(EditedCollection& edited, Member member) {
     rename_derived_input(edited, old_name, member.name);
 }
 
-void replace_formula(EditedCollection& edited, const Member& member, bool may_rename) {
+void replace_formula(EditedCollection& edited, const Member& member) {
     auto& text = edited.text();
     const auto item = edited.find_member(member.name);
     const auto formula = find_formula(text, item);
     if (formula.first == 0) refuse("bad_type", "The member " + member.name + " has no formula.");
     if (!edited.is_derived(member.name)) {
-        if (!may_rename) return text.replace(formula, member.formula);
         const auto old = edited.describe(member.name);
         if (member.is_derived || old.kind != member.result || old.decimals != member.decimals)
             return supersede_stored(edited, member);
@@ -90,12 +89,11 @@ void add_stored_twins(const lang::File& file, lang::FormulaTables& all) {
 
 void apply_change(EditedCollection& edited, const SetFormula& change) {
     const auto& table = edited.collection().name;
-    const auto& calculation = change.calculation;
     const auto scope = FormulaScope::of_source(edited.file(), change.language);
     if (!scope.tables.contains(table))
         refuse("no_collection", "Only the contract that owns a collection can give it a formula.");
     Member column{.name = change.column, .label = change.label};
-    if (calculation.decimals) column.decimals = *calculation.decimals;
+    if (change.decimals) column.decimals = *change.decimals;
     const bool is_new = column.name.empty();
     if (is_new) {
         column.label = require_label(column.label);
@@ -103,12 +101,9 @@ void apply_change(EditedCollection& edited, const SetFormula& change) {
     }
     // Without such a right, nobody could store the results.
     column.is_private = lang::find_recompute_model(edited.collection()) == nullptr;
-    const auto member =
-        calculation.text
-            ? make_computed_member(*calculation.text, column, scope, table, calculation.decimals)
-            : make_calculated_member(calculation, column, scope, table);
+    const auto member = make_computed_member(change.formula, column, scope, table, change.decimals);
     if (is_new) return edited.text().add_after(edited.list_members().back(), write_member(member));
-    replace_formula(edited, member, calculation.text.has_value());
+    replace_formula(edited, member);
 }
 
 void rename_derived_input(EditedCollection& edited, const std::string& from,

@@ -238,8 +238,6 @@ class FormulaProposer {
                                      list_tables(&column.member, nullptr), collection,
                                      find_format_decimals(survey, place.column));
         if (!member) return explain_refusal(formula);
-        if (!choices_.has_protocol_3)
-            return keep_values("formula_protocol", "computing it needs protocol version 3");
         const auto prepared = prepare_formulas(list_tables(&column.member, &*member));
         const auto* derived = prepared.find(collection, member->name);
         if (derived == nullptr) return describe_hard_formula();

@@ -147,14 +147,13 @@ std::set<int> parse_row_numbers(std::span<const Json> list) {
 
 }  // namespace
 
-Choices parse_choices(const Json& json, bool has_protocol_3) {
+Choices parse_choices(const Json& json) {
     const OptionalMembers all{json,
                               {"add_to", "drop_downs", "encoding", "erase_role", "heading_label",
                                "history", "history_years", "keys_by_values", "number_label",
                                "pictures", "reasons", "role", "sheets", "sign", "time_zone",
                                "title", "utc_offset"}};
     Choices choices{.title = all.text("title"), .encoding = all.text("encoding")};
-    choices.has_protocol_3 = has_protocol_3;
     choices.finds_keys_by_values = all.flag("keys_by_values") == true;
     choices.takes_drop_downs = all.flag("drop_downs") == true;
     if (!make_label(all.text("number_label")).empty())
@@ -166,7 +165,7 @@ Choices parse_choices(const Json& json, bool has_protocol_3) {
     choices.stated = {all.has("role"), all.has("history") || all.has("history_years"),
                       all.has("erase_role"), all.has("reasons")};
     auto& audit = choices.audit;
-    audit.keeps_history = all.flag("history").value_or(has_protocol_3);
+    audit.keeps_history = all.flag("history").value_or(audit.keeps_history);
     audit.years = static_cast<std::int64_t>(all.number("history_years", lang::kHistoryYearsMax));
     audit.needs_reasons = all.flag("reasons") == true;
     if (json.find("erase_role") != nullptr) audit.erase_role = all.text("erase_role");
@@ -246,16 +245,20 @@ Json check_requested_cells(const Json& json, const client::Clock& clock) {
     return answer;
 }
 
-Json describe_proposal(const std::vector<SheetSurvey>& surveys, const Proposal& proposal) {
+Json describe_proposal(const std::vector<SheetSurvey>& surveys, const Proposal& proposal,
+                       const Choices& choices) {
     Json::Array described;
     Json::Array order;
     for (std::size_t index = 0; index < surveys.size(); ++index)
         described.push_back(describe_proposed_sheet(surveys[index], proposal.sheets[index]));
     for (const auto index : proposal.order) order.push_back(to_json_count(index));
-    return Json::object({{"contract", proposal.contract},
-                         {"order", std::move(order)},
-                         {"sheets", std::move(described)},
-                         {"source", proposal.source}});
+    auto answer = Json::object({{"contract", proposal.contract},
+                                {"history", choices.audit.keeps_history},
+                                {"order", std::move(order)},
+                                {"sheets", std::move(described)},
+                                {"source", proposal.source}});
+    if (proposal.obstacle) answer.set("obstacle", tables::describe_remark(*proposal.obstacle));
+    return answer;
 }
 
 }  // namespace design

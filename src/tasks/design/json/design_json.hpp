@@ -10,10 +10,11 @@
 namespace design {
 
 /// These throw client::RefusedError if a member is unknown or has the wrong type.
-Choices parse_choices(const base::Json& json, bool has_protocol_3);
+Choices parse_choices(const base::Json& json);
 /// Answers a DesignCells.
 base::Json check_requested_cells(const base::Json& json, const client::Clock& clock);
 
-base::Json describe_proposal(const std::vector<SheetSurvey>& surveys, const Proposal& proposal);
+base::Json describe_proposal(const std::vector<SheetSurvey>& surveys, const Proposal& proposal,
+                             const Choices& choices);
 
 }  // namespace design

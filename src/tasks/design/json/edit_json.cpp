@@ -55,20 +55,6 @@ NewType parse_new_type(const OptionalMembers& given) {
     return type;
 }
 
-Calculation parse_calculation(const OptionalMembers& given) {
-    const Json* formula = given.find("formula");
-    if (formula == nullptr) return {};
-    const auto decimals = given.number("decimals", contract::kDeclaredDecimalsMax);
-    if (formula->string() != nullptr)
-        return {.text = *formula->string(),
-                .decimals = given.has("decimals") ? std::optional{decimals} : std::nullopt};
-    const OptionalMembers parts{*formula, {"left", "op", "right"}};
-    return {.left = parts.text("left"),
-            .sign = parts.text("op"),
-            .right = parts.text("right"),
-            .decimals = decimals > 0 ? std::optional{decimals} : std::nullopt};
-}
-
 /// A `DesignEdit` under the names of its JSON.  All verbs share that schema, so the constructor
 /// checks each member, also if the verb does not use it.
 struct EditRequest {
@@ -83,7 +69,11 @@ struct EditRequest {
     std::string value = given.text("value");
     std::string language = given.text("language");
     NewType type = parse_new_type(given);
-    Calculation formula = parse_calculation(given);
+    std::string formula = given.text("formula");
+    std::optional<std::size_t> decimals =
+        given.has("decimals")
+            ? std::optional{given.number("decimals", contract::kDeclaredDecimalsMax)}
+            : std::nullopt;
     std::vector<std::string> columns = given.texts("columns");
     std::vector<std::string> published = given.texts("published");
     std::string sort = given.text("sort");
@@ -121,11 +111,14 @@ Change choose_change(const std::string& verb, const EditRequest& asked) {
     if (verb == "close_collection") return CloseTable{};
     if (verb == "close_contract") return CloseAllTables{};
     if (verb == "colour_choice") return ColourChoice{column, value, label};
-    if (verb == "compute") return SetFormula{column, label, asked.formula, asked.language};
+    if (verb == "compute")
+        return SetFormula{column, label, asked.formula, asked.decimals, asked.language};
     if (verb == "convert") return ConvertColumn{column, label, asked.type, value};
     if (verb == "correct") return NoChange{};
+    if (verb == "decline_history") return DecideHistory{false};
     if (verb == "give_right")
         return SetRight{asked.right, asked.roles, asked.columns, asked.where, true};
+    if (verb == "keep_history") return DecideHistory{true};
     if (verb == "make_optional") return SetRequired{column, false};
     if (verb == "publish_view") return PublishView{value, asked.published};
     if (verb == "remove") return RemoveColumn{column};

@@ -22,7 +22,7 @@ TEST(EditJson, a_verb_ignores_the_members_of_others_unless_they_have_the_wrong_t
     EXPECT_EQ(std::get<RemoveColumn>(parse_written_change(removal + R"("sort":"x")")).column,
               "fee");
     for (const char* wrong : {R"("sort":1)", R"("type":"colour")", R"("decimals":-1)", R"("to":[])",
-                              R"("where":[{"days":"1"}])", R"("formula":{"sign":"+"})",
+                              R"("where":[{"days":"1"}])", R"("formula":{"op":"+"})",
                               R"("sign":{"locks":1})", R"("characters":"9")", R"("unknown":1)"})
         EXPECT_THROW(parse_written_change(removal + wrong), client::RefusedError) << wrong;
     EXPECT_THROW(parse_written_change(R"("verb":"drop")"), client::RefusedError);

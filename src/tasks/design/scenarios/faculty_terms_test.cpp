@@ -141,9 +141,8 @@ class ModelledFaculty {
                            write_hundredths(weighted, credits));
     }
 
-    test_node::TestNode node_{
-        {std::string{templates::find_built_in("faculty")->protocol_3_sources.front().text},
-         {{"alice", {"registrar", "reads_results", "reads_students"}}}}};
+    test_node::TestNode node_{{templates::find_built_in("faculty")->upgrades.front().earlier_source,
+                               {{"alice", {"registrar", "reads_results", "reads_students"}}}}};
     sim::Random random_;
     int term_ = 0;
     std::vector<int> offered_;  // the credits of each course in this term

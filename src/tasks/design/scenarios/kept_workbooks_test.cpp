@@ -61,7 +61,7 @@ KeptReading read_kept(const std::string& file, const Choices& choices, std::size
 }
 
 KeptReading read_kept(const std::string& file, bool is_second_column_public = false) {
-    Choices choices{.title = "Book", .has_protocol_3 = true};
+    Choices choices{.title = "Book"};
     if (is_second_column_public) choices.other_sheets.columns[1].is_public = true;
     return read_kept(file, choices, 0);
 }
@@ -167,7 +167,7 @@ TEST(KeptWorkbook, keeps_a_range_of_times_as_text) {
 }
 
 TEST(KeptWorkbook, has_no_reference_as_a_key) {
-    const Choices choices{.has_protocol_3 = true};
+    const Choices choices;
     const Table licences{{"Licence no.", "Fee"}, {"L1", "5"}, {"L2", "5"}, {"L3", "5"}};
     const auto propose_first = [&](const char* name, const Table& table, const char* other) {
         return propose(
@@ -225,8 +225,8 @@ TEST(KeptWorkbook, does_not_pair_lists_that_stand_side_by_side) {
                         write_list("B!A2:A9") + second;
     const auto lists = write_kept_sheet(
         {{"Sizes", "Colours", "Remark"}, {"Small", "Red", "sorted"}, {"Large", "Blue"}});
-    const auto read = read_kept(sheets::make_xlsx({{orders, lists}}),
-                                {.has_protocol_3 = true, .takes_drop_downs = true}, 0);
+    const auto read =
+        read_kept(sheets::make_xlsx({{orders, lists}}), {.takes_drop_downs = true}, 0);
     EXPECT_THAT(read.source, HasSubstr(R"(size?: private string("Small", "Large"))"));
     EXPECT_THAT(read.source, testing::Not(HasSubstr("sizes")));
 }
@@ -236,7 +236,7 @@ TEST(KeptWorkbook, makes_a_table_of_a_drop_down_of_people) {
         write_kept_sheet({{"Id", "With"}, {"C1", "Bo Berg"}}) + write_list("C!A2:A9");
     const auto file =
         sheets::make_xlsx({{cases, cases, write_kept_sheet({{"Team"}, {"Ann Lee"}, {"Bo Berg"}})}});
-    Choices choices{.has_protocol_3 = true, .takes_drop_downs = true};
+    Choices choices{.takes_drop_downs = true};
     const auto list = read_kept(file, choices, 3);
     EXPECT_THAT(list.source, HasSubstr("name: private string"));
     EXPECT_THAT(list.source, testing::Not(HasSubstr("Berg")));
@@ -249,7 +249,7 @@ TEST(KeptWorkbook, makes_a_table_of_a_drop_down_of_people) {
 }
 
 TEST(KeptWorkbook, refers_to_the_table_whose_names_a_drop_down_lists) {
-    const Choices choices{.has_protocol_3 = true, .takes_drop_downs = true};
+    const Choices choices{.takes_drop_downs = true};
     const auto propose_school = [&](const char* list, const char* third) {
         const auto payments =
             write_kept_sheet({{"Id", "Payer", "Amount", "Copy", "Year"},

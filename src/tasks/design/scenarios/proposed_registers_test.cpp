@@ -25,7 +25,6 @@ using testing::Not;
 
 Proposal propose_club(const std::string& file, Choices choices) {
     choices.title = "Club";
-    choices.has_protocol_3 = choices.has_protocol_4 = true;
     return propose(survey_file(file, choices, [] {}), choices);
 }
 

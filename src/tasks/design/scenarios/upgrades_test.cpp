@@ -18,7 +18,6 @@
 #include "design/json/edit_json.hpp"
 #include "design/source_edits.hpp"
 #include "design/upgrading/corrections.hpp"
-#include "lang/description.hpp"
 #include "registers/parser/parser.hpp"
 #include "templates/adaptations.hpp"
 #include "templates/catalog.hpp"
@@ -55,16 +54,18 @@ Edit make_new_column(const std::string& table, const std::string& label) {
 
 }  // namespace
 
-TEST(Upgrades, the_corrections_of_a_template_give_its_present_source) {
+TEST(Upgrades, the_corrections_of_a_template_give_the_source_that_followed) {
     const auto strip_tests = [](const std::string& source) {
         return lang::with_version(source.substr(0, source.find("\ntest ")), 1);
     };
     for (const std::string name : {"faculty", "membership"}) {
         const auto old = read_template_of_0_6_0(name);
-        const std::string present{templates::find_built_in(name)->choose_sources(4).front().text};
+        const auto& origin = *templates::find_built_in(name);
+        const std::string present{origin.upgrades.empty() ? origin.sources.front().text
+                                                          : origin.upgrades.front().earlier_source};
         EXPECT_EQ(strip_tests(correct_source(old).source), strip_tests(present));
         EXPECT_THAT(correct_source(present).sentences, testing::IsEmpty());
-        EXPECT_THAT(correct_source(old, 2).sentences, testing::IsEmpty());
+        EXPECT_THAT(templates::find_inherited_faults(name, old, 2), testing::IsEmpty());
     }
 }
 
@@ -105,19 +106,6 @@ TEST(Upgrades, a_correction_that_does_not_fit_leaves_the_register_changeable) {
     EXPECT_THAT(sentences[1].text, testing::HasSubstr("is corrected"));
 }
 
-TEST(Upgrades, a_full_register_keeps_its_generation_rather_than_get_a_correction) {
-    auto source = read_template_of_0_6_0("faculty");
-    const auto room = lang::compile(source, 4).value();
-    const auto spare = lang::find_description_limit(room.file) -
-                       lang::measure_description(room.collections, room.description);
-    // A comment above a table is a part of its description.
-    source.insert(source.find("collection students"), "// " + std::string(spare - 30, 'x') + '\n');
-    ASSERT_EQ(lang::compile(source, 4).value().file.generation, 4);
-    const auto corrected = correct_source(source, 4);
-    EXPECT_EQ(lang::compile(corrected.source, 4).value().file.generation, 4);
-    EXPECT_THAT(corrected.sentences.at(0).text, testing::HasSubstr("only a developer"));
-}
-
 TEST(Upgrades, a_register_keeps_its_authors_defaults_and_earlier_names) {
     const test_node::TestNode node;
     const auto& user = node.user("founder");
@@ -154,7 +142,7 @@ TEST(Upgrades, a_register_keeps_its_authors_defaults_and_earlier_names) {
                      .difference.hazards.empty());
 }
 
-TEST(Upgrades, the_largest_table_of_generation_3_can_still_be_registered) {
+TEST(Upgrades, the_largest_table_of_generation_3_stays_writable_and_gets_no_old_code_again) {
     const auto write_source = [](int count) {
         std::string members;
         for (int i = 0; i < count; ++i)
@@ -173,10 +161,13 @@ TEST(Upgrades, the_largest_table_of_generation_3_can_still_be_registered) {
     };
     const auto counts = std::views::iota(1, 64);
     const auto text = write_source(*std::ranges::partition_point(counts, fits) - 1);
-    EXPECT_THAT(lang::compile(text).value().warnings.at(0).message,
-                testing::HasSubstr("the code of release 0.4.0"));
-    user.register_source(text);
+    const client::Source stored{"", text, lang::compile(text, 3).value()};
+    user.submit(base::write_json(client::upload_contract(
+        user.node, user.key, stored, client::ComparedContract{user.node, stored})));
     user.submit(R"([{"action":"create_tool","record":{"id":1}}])");
+    const auto next = lang::compile(lang::with_version(text, 2));
+    ASSERT_FALSE(next);
+    EXPECT_THAT(next.error().front().message, testing::HasSubstr("too large"));
 }
 
 TEST(Upgrades, exactly_the_affected_templates_are_corrected) {

@@ -3,6 +3,10 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
+#include "lang/registers/declined_history.hpp"
+
 namespace design {
 
 ProposalContext list_taken_names(const lang::File& file) {
@@ -22,14 +26,16 @@ ProposalContext list_taken_names(const lang::File& file) {
     return taken;
 }
 
-Choices follow_table(const lang::Declaration& model, Choices choices) {
+Choices follow_table(const lang::File& file, const lang::Collection& table, Choices choices) {
+    const auto& model = table.declared.value();
     const auto& stated = choices.stated;
     auto& audit = choices.audit;
     if (!stated.role) choices.role = "admin";
-    if (!stated.history) {
-        audit.keeps_history = model.history.has_value();
-        audit.years = model.history ? model.history->years : 0;
-    }
+    if (!stated.history && model.history)
+        audit.years = model.history->years;
+    else if (!stated.history &&
+             std::ranges::contains(lang::list_declined_histories(file), table.name))
+        audit.keeps_history = false;
     audit.has_erase_right = stated.erase_role;
     for (const auto& right : model.rights) {
         if (right.roles.empty() || right.for_any_owner) continue;

@@ -8,8 +8,8 @@ namespace design {
 
 /// Returns a context without tables.
 ProposalContext list_taken_names(const lang::File& file);
-/// Gives the choices the roles, the history and the reasons of a table, unless the user has stated
-/// them.  A role in the result can be a list, such as `clerk, cashier`.
-Choices follow_table(const lang::Declaration& model, Choices choices);
+/// Completes what the user has not stated with the roles, the reasons and the history of a declared
+/// table.  New tables lack a history only if an admin has declined that of this table.
+Choices follow_table(const lang::File& file, const lang::Collection& table, Choices choices);
 
 }  // namespace design

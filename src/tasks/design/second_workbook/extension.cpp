@@ -13,6 +13,7 @@
 
 #include "design/blocks/sheet_blocks.hpp"
 #include "design/columns/drop_downs.hpp"
+#include "design/contract_room.hpp"
 #include "design/edited_collection.hpp"
 #include "design/proposed_source.hpp"
 #include "design/second_workbook/added_tables.hpp"
@@ -85,31 +86,28 @@ base::Json describe_register(const ProposalContext& context, const Choices& choi
                          {"tables", std::move(listed)}});
 }
 
-Partition check_room(const RegisteredPart& part, const Proposal& proposal) {
-    const auto compiled = compile_to_fit(proposal.source, part.generation, part.lineage);
-    // Older code would take features away from the existing tables.
-    if (compiled && compiled->file.generation >= part.registered->generation)
-        return std::vector{ProposedContract{proposal.contract, proposal.order, proposal.source}};
+void check_room(const RegisteredPart& part, Proposal& proposal) {
+    const auto cause = find_compile_error(proposal.source, part.lineage);
+    if (!cause) return;
     std::vector<std::string> labels;
     labels.reserve(proposal.order.size());
     for (const auto index : proposal.order) labels.push_back(proposal.sheets[index].label);
     const auto names = fmt::format("{}", fmt::join(labels, ", "));
-    return std::unexpected{
-        tables::Remark{"no_room",
-                       fmt::format("The contract {} has no room for {}: {}. Leave out sheets or "
-                                   "columns, or make a register of their own.",
-                                   proposal.contract, names,
-                                   compiled ? "it would be too large" : compiled.error()),
-                       base::Json::object({{"contract", proposal.contract}, {"sheets", names}})}};
+    proposal.source.clear();
+    proposal.obstacle = tables::Remark{
+        "no_room",
+        fmt::format("The contract {} has no room for {}: {}. Leave out sheets or columns, or make "
+                    "a register of their own.",
+                    proposal.contract, names, *cause),
+        base::Json::object({{"contract", proposal.contract}, {"sheets", names}})};
 }
 
 Extension extend_part(const RegisteredPart& part, const std::vector<SheetSurvey>& surveys,
                       const Choices& choices, const std::function<void()>& tick) {
-    auto source = part.source;
-    const auto file = parse_edited_source(source);
+    const auto file = parse_edited_source(part.source);
     const auto& model = find_main_table(file);
     Extension extension{.surveys = surveys,
-                        .choices = follow_table(model.declared.value(), choices),
+                        .choices = follow_table(file, model, choices),
                         .version = file.version + 1};
     extension.description = describe_register(part.context, extension.choices);
     prefer_registered_tables(part.context, extension);
@@ -126,11 +124,11 @@ Extension extend_part(const RegisteredPart& part, const std::vector<SheetSurvey>
             if (column.member.kind == Kind::number)
                 column.member.kind = column.type.kind = Kind::string;
         }
-        source += '\n' + write_collection(sheet, extension.choices) + '\n';
     }
-    proposal.source = lang::with_version(source, extension.version);
+    proposal.source = lang::with_version(append_tables(part.source, proposal, extension.choices),
+                                         extension.version);
     tick();
-    extension.contracts = check_room(part, proposal);
+    check_room(part, proposal);
     return extension;
 }
 
@@ -152,7 +150,7 @@ Extension extend_register(std::span<const RegisteredPart> parts,
                           const std::function<void()>& tick) {
     check_roles(choices);
     const auto rank = [](const Extension& one) {
-        return std::pair{list_referred_tables(one.proposal).size(), one.contracts.has_value()};
+        return std::pair{list_referred_tables(one.proposal).size(), !one.proposal.obstacle};
     };
     auto best = extend_part(parts.front(), surveys, choices, tick);
     std::set<std::string> elsewhere;

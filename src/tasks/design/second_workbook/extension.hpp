@@ -10,7 +10,7 @@
 #include <span>
 #include <vector>
 
-#include "design/partition.hpp"
+#include "design/proposal.hpp"
 #include "design/second_workbook/registered_parts.hpp"
 
 namespace design {
@@ -18,8 +18,7 @@ namespace design {
 struct Extension {
     std::vector<SheetSurvey> surveys;  // without the lists that the register has as tables
     Proposal proposal = {};
-    Choices choices = {};      // with what follows the register
-    Partition contracts = {};  // one, or none while the proposal has no source
+    Choices choices = {};  // with what follows the register
     std::int64_t version = 0;
     base::Json description = {};  // the member `register` of the proposal in the API
 };

@@ -26,10 +26,7 @@ using testing::Not;
 
 class SecondWorkbook : public testing::Test {
   protected:
-    explicit SecondWorkbook(std::int64_t protocol_version = 4)
-        : node{{.protocol_version = protocol_version}} {
-        node.user("alice").import_table("people", test_node::make_people_csv(12));
-    }
+    SecondWorkbook() { node.user("alice").import_table("people", test_node::make_people_csv(12)); }
 
     /// Returns the proposal or the refusal.
     [[nodiscard]] Json request(const std::string& file,
@@ -41,7 +38,7 @@ class SecondWorkbook : public testing::Test {
         return client::members_of(base::parse_json(response.body).value()).front().value;
     }
     static std::string source_of(const Json& proposal) {
-        return client::text_of(client::list_of(proposal, "contracts").at(0), "source");
+        return client::text_of(proposal, "source");
     }
     void add(const std::string& file) const {
         admin.register_source(source_of(request(file)));
@@ -131,28 +128,25 @@ TEST_F(SecondWorkbook, follows_a_register_of_organisations_that_has_no_records) 
                                  create, update by admin, clerk; })");
     const auto source =
         source_of(request("Id,Berth\nB1,North\n", R"({"add_to":"yard","title":"Boats"})"));
-    for (const char* part : {"boats owned {", "berth?: private(owner) ", "delete by admin, clerk;"})
+    for (const char* part :
+         {"boats owned, keep history {", "berth?: private(owner) ", "delete by admin, clerk;"})
         EXPECT_THAT(source, HasSubstr(part));
 }
 
-class SecondWorkbookInVersion3 : public SecondWorkbook {
-  protected:
-    SecondWorkbookInVersion3() : SecondWorkbook{3} {}
-};
-
-TEST_F(SecondWorkbookInVersion3, says_that_the_contract_is_missing_or_has_no_room) {
+TEST_F(SecondWorkbook, says_that_the_contract_is_missing_or_has_no_room) {
     for (const std::string name : {"other", "../status"})
         EXPECT_EQ(client::text_of(request("Id\n1\n", R"({"add_to":")" + name + "\"}"), "code"),
                   "no_register");
     Table wide(2);
-    for (int column = 0; column < 60; ++column) {
+    for (int column = 0; column < 70; ++column) {
         wide[0].push_back(fmt::format("Reading at the gauge {}", column));
         wide[1].emplace_back("=1.5");
     }
     const auto proposal =
-        request(make_workbook({{"A", wide}, {"B", wide}, {"C", wide}, {"D", wide}}));
+        request(make_workbook({{"A", wide}}),
+                R"({"add_to":"club","sheets":[{"name":"A","columns":[{"index":0,"label":"B"}]}]})");
     EXPECT_EQ(base::loose::part_or_null(proposal, {"obstacle", "code"}), Json{"no_room"});
-    EXPECT_TRUE(client::list_of(proposal, "contracts").empty());
+    EXPECT_EQ(source_of(proposal), "");
 }
 
 TEST_F(SecondWorkbook, can_be_imported_again_although_only_its_key_is_required) {

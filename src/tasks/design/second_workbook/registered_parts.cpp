@@ -7,7 +7,6 @@
 
 #include "base/loose_json.hpp"
 #include "client/client.hpp"
-#include "client/contract_source.hpp"
 #include "client/records.hpp"
 #include "contract/contract.hpp"
 #include "design/columns/drop_downs.hpp"
@@ -107,7 +106,7 @@ std::vector<RegisteredPart> request_register(const client::Node& node, const std
             for (const auto& other : outline->contracts)
                 if (other != contract) names.push_back(other);
         RegisteredPart part{std::move(registered), source, lang::read_lineage(*record),
-                            client::request_generation(node), list_taken_names(file)};
+                            list_taken_names(file)};
         reserve_network_names(node, part.context);
         bool has_tables = false;
         for (const auto& collection : file.collections) {

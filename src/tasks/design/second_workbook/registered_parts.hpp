@@ -21,7 +21,6 @@ struct RegisteredPart {
     registers::SharedRegister registered;
     std::string source;
     lang::Lineage lineage;
-    int generation = 0;  // of the compiler for its next version
     ProposalContext context;
     std::vector<std::string> unread = {};  // the labels of tables with names that the caller lacks
 };

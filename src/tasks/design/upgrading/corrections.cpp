@@ -78,22 +78,14 @@ Sentence rename_ambiguous(std::string& source, const lang::RightsFault& fault) {
     return sentence;
 }
 
-/// Returns 0 if it does not compile.  A source that is too large gets an older generation.
-int find_compiled_generation(const std::string& source, int generation) {
-    const auto compiled = lang::compile(source, generation);
-    return compiled ? compiled->file.generation : 0;
-}
-
 /// A correction that does not fit the changed source, or for which a full register has no room,
 /// must not prevent other changes.
-Sentence correct_template_fault(std::string& source, const templates::KnownFault& fault,
-                                int generation) {
+Sentence correct_template_fault(std::string& source, const templates::KnownFault& fault) {
     const auto passage = source.find(fault.replacements.front().before);
     const auto line =
         static_cast<int>(1 + std::ranges::count(std::string_view{source}.substr(0, passage), '\n'));
     auto corrected = templates::correct_inherited_fault(fault, source);
-    if (const auto made = find_compiled_generation(corrected, generation);
-        made < generation && (made == 0 || made < find_compiled_generation(source, generation)))
+    if (!lang::compile(corrected))
         return make_sentence({"correction.template_left",
                               "Line {} has a fault of the template, which only a developer can "
                               "correct in this register."},
@@ -105,7 +97,7 @@ Sentence correct_template_fault(std::string& source, const templates::KnownFault
 
 }  // namespace
 
-CorrectedSource correct_source(std::string source, int generation) {
+CorrectedSource correct_source(std::string source) {
     CorrectedSource result{std::move(source), {}};
     if (auto corrected = templates::protect_prices(result.source)) {
         result.source = std::move(*corrected);
@@ -125,8 +117,9 @@ CorrectedSource correct_source(std::string source, int generation) {
     }
     std::vector<lang::Diagnostic> errors;  // the caller's compiler reports them
     const auto name = lang::parse(result.source, errors).name;
-    for (const auto& fault : templates::find_inherited_faults(name, result.source, generation))
-        result.sentences.push_back(correct_template_fault(result.source, fault, generation));
+    for (const auto& fault :
+         templates::find_inherited_faults(name, result.source, lang::kGeneration))
+        result.sentences.push_back(correct_template_fault(result.source, fault));
     for (const auto& fault : lang::find_rights_faults(result.source, lang::kGeneration))
         if (fault.diagnostic.is_warning && result.sentences.size() < kEditsMax)
             result.sentences.push_back(

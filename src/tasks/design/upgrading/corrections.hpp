@@ -5,7 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "lang/syntax.hpp"
 #include "registers/sentence.hpp"
 
 namespace design {
@@ -16,7 +15,7 @@ struct CorrectedSource {
 };
 
 /// The source must have no syntax error.  Throws tables::ImportError.
-CorrectedSource correct_source(std::string source, int generation = lang::kGeneration);
+CorrectedSource correct_source(std::string source);
 
 /// Compiles the last version of a change in several steps, before its first step.  Throws
 /// tables::ImportError with this code and the lines that stand against it.

@@ -15,8 +15,7 @@ namespace {
 using testing::HasSubstr;
 
 /// Returns the last column of the first sheet.
-ProposedColumn propose_last_column(const NamedTables& named,
-                                   const Choices& choices = {.has_protocol_3 = true}) {
+ProposedColumn propose_last_column(const NamedTables& named, const Choices& choices = {}) {
     const auto proposal = propose(survey_file(make_workbook(named), choices, [] {}), choices);
     const auto& sheet = proposal.sheets[0];
     const bool is_computed = sheet.columns.back().type.kind == Kind::computed;
@@ -63,7 +62,7 @@ TEST(ProposedFormula, becomes_values_if_it_reads_other_cells) {
 }
 
 TEST(ProposedFormula, announces_each_difference_and_keeps_a_typed_value) {
-    Choices choices{.has_protocol_3 = true};
+    Choices choices;
     const auto describe = [&](const char* last) {
         const Table packs{{"Id", "Price", "Each"},
                           {"A", "=14", "B2/7=>2 €"},
@@ -80,7 +79,7 @@ TEST(ProposedFormula, announces_each_difference_and_keeps_a_typed_value) {
     EXPECT_THAT(describe("=2"), HasSubstr("are texts or are left out: Price."));
     const auto unnamed =
         make_workbook({{"A", {{"Id", "", "Sum"}, {"K1", "", "B2+1=>1"}, {"K2", "", "B3+1=>1"}}}});
-    const Choices plain{.has_protocol_3 = true};
+    const Choices plain{};
     EXPECT_THAT(propose(survey_file(unnamed, plain, [] {}), plain)
                     .sheets[0]
                     .columns[2]
@@ -156,13 +155,11 @@ TEST(ProposedFormula, tells_a_failed_look_up_by_name_from_an_empty_name) {
 TEST(ProposedFormula, is_stored_if_its_inputs_are_public) {
     const NamedTables proofs{
         {"Proofs", {{"Id", "Day", "Until"}, {"A", "=46418 day", "EDATE(B2,1)=>46446 day"}}}};
-    Choices choices{.has_protocol_3 = true};
+    Choices choices;
     choices.other_sheets.columns[1].is_public = true;
     EXPECT_EQ(propose_last_column(proofs, choices).formula.value().code, "formula_computed");
     choices.other_sheets.columns[2].is_public = false;
     EXPECT_EQ(write_member(propose_last_column(proofs, choices).member), "until?: private date;");
-    choices.has_protocol_3 = false;
-    EXPECT_EQ(propose_last_column(proofs, choices).formula.value().code, "formula_protocol");
 }
 
 }  // namespace
