@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// A whole organisation keeps one register, and an older network makes such a register possible.
-import {writeFileSync} from "node:fs";
+// A whole organisation keeps one register, and an older network switches before it designs one.
+import {readFileSync, writeFileSync} from "node:fs";
 import {expect} from "@playwright/test";
 import {
   addCertificate,
@@ -158,33 +158,32 @@ test.describe(() => {
 test.describe(() => {
   test.use({nodeScript: "older_network.py"});
 
-  test("a full register leads to the switch", async ({office, browser, usualRegister: node}) => {
+  test("the designer leads to the switch", async ({office, browser, usualRegister: node}) => {
     const [main, dialog] = [office.locator("main"), office.getByRole("dialog")];
 
-    await test.step("a workbook has too many sheets", async () => {
+    const refusal = "This network must first switch to protocol version 4.";
+
+    await test.step("it makes no new register", async () => {
       await follow(office, "New register");
-      await chooseWorkbook(office, `${node.folder}/Town.xlsx`, WORKBOOK);
-      await expect(main).toContainText("can take 15 sheets of a file.");
+      await expect(main).toContainText(refusal);
       await expect(main.getByRole("button", {name: "Prepare the switch"})).toBeVisible();
       await takePicture(office, "switch_workbook");
     });
 
-    await test.step("a register has no room for a table", async () => {
-      const tables = range(21).map(
-        (at) => `collection t${at}s { key id: string(1..9); create, update, delete by clerk; }`,
-      );
-      writeFileSync(`${node.folder}/town.jot`, `contract town version 1;\n${tables.join("\n")}\n`);
+    await test.step("it changes no register, but offers the source", async () => {
+      const table = "collection doors { key id: string(1..9); create, update, delete by clerk; }";
+      writeFileSync(`${node.folder}/town.jot`, `contract town version 1;\n${table}\n`);
       await node.cli("contract", "register", "town.jot");
       await office.goto(`${node.url}/#design/town/add`);
-      await chooseWorkbook(office, `${node.folder}/Keys.xlsx`, {
-        Keys: ["Door;Place", "Front;Desk", "Back;Safe"],
-      });
-      await expect(main).toContainText("The register Town has no room for these tables.");
-      await expect(main.getByRole("button", {name: "Add and import"})).toBeDisabled();
+      await expect(main).toContainText(refusal);
       await office.goto(`${node.url}/#design/town`);
-      await addTable(office, "Keys");
-      await expect(main).toContainText("The register is full.");
-      await expect(main.getByRole("button", {name: "Apply the change"})).toBeDisabled();
+      const [file] = await Promise.all([
+        office.waitForEvent("download"),
+        click(main, "Download the source"),
+      ]);
+      expect(readFileSync(await file.path(), "utf8")).toContain(table);
+      await expect(main).toContainText(refusal);
+      await expect(main.getByRole("button", {name: "Apply the change"})).toHaveCount(0);
     });
 
     await test.step("two admins decide the switch", async () => {

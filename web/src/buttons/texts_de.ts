@@ -13,8 +13,6 @@ const texts: ButtonTexts = {
       notSetUp: "Schaltflächen sind noch nicht eingerichtet",
       setUpAdvice: "Ein Admin tut das einmal. Kein Register ändert sich dadurch.",
       addContract: "Schaltflächen einrichten",
-      needsProtocol:
-        "Schaltflächen brauchen eine neuere Protokollversion. Stellen Sie erst das Netzwerk um.",
       needsApproval: "Schaltflächen sind eingerichtet, sobald die anderen Admins zugestimmt haben.",
       needsRole: (role) =>
         `Um Schaltflächen anzulegen, brauchen Sie die Rolle ${role}. Ein Admin oder Ihre Leitung vergibt sie auf dieser Seite.`,

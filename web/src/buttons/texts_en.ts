@@ -12,7 +12,6 @@ const texts = {
       notSetUp: "Buttons are not set up yet",
       setUpAdvice: "An admin does this once. It changes no register.",
       addContract: "Set up buttons",
-      needsProtocol: "Buttons need a newer protocol version. Upgrade the network first.",
       needsApproval: "Buttons are set up as soon as the other admins have approved.",
       needsRole: (role: string): string =>
         `To define buttons, you need the role ${role}. An admin or your manager gives it on this page.`,

@@ -5,7 +5,7 @@ import type {Register, RegisteredContract} from "jotchain/api";
 import {apiPath} from "jotchain/transport";
 import type {JSX} from "preact";
 import {useEffect, useRef, useState} from "preact/hooks";
-import {SwitchOffer, canSwitch} from "../members/protocol_switch";
+import {needsSwitch} from "../members/protocol_switch";
 import {
   describeCollection,
   findContract,
@@ -28,9 +28,10 @@ import {Loaded} from "../widgets/loaded";
 import {Approval, useOpenChange} from "./approval";
 import type {Edits} from "./collection_edits";
 import {CollectionForm, NewCollections} from "./collection_form";
-import {hasProtocol3} from "./columns";
 import {isCompleteEdit} from "./edit_forms";
+import {HistoryDecisions} from "./history_decisions";
 import {Applied, type Sent, useNextVersion} from "./next_version";
+import {requestSource} from "./requests";
 import {RetireButton} from "./retiring/buttons";
 import {SourceButton, Submit, findObstacle, titleChange} from "./submit";
 import {useTableChoice} from "./table_choice";
@@ -98,7 +99,11 @@ function Form({contract, source, hasFaults, onSent}: Props): JSX.Element {
   if (names.length === 0) return <Note kind="lock" title={t.designer.notDeclared} />;
   // An edit that is out of sight could keep the change incomplete.
   const isEdited = (name: string): boolean =>
-    edits.some(({verb, collection}) => collection === name && verb !== "add_collection");
+    edits.some(
+      ({verb, collection}) =>
+        collection === name &&
+        !["add_collection", "keep_history", "decline_history"].includes(verb),
+    );
   const shared = {edits: entered, onChange: setEntered};
   const submit = (
     <Submit
@@ -116,6 +121,7 @@ function Form({contract, source, hasFaults, onSent}: Props): JSX.Element {
     <>
       {onlyCorrects ? submit : isOld && <OldNote notices={notices} />}
       {onlyCorrects && next.summary}
+      <HistoryDecisions contract={contract.name} {...shared} />
       {field}
       {names
         .filter((name) => name === shown || isEdited(name))
@@ -124,15 +130,9 @@ function Form({contract, source, hasFaults, onSent}: Props): JSX.Element {
         ))}
       <p class="under after">{t.column.inMenus}</p>
       <NewCollections collection={describeCollection(names[0])} {...shared} />
-      {hasProtocol3() && <TimeZoneField contract={contract} {...shared} />}
+      <TimeZoneField contract={contract} {...shared} />
       {!onlyCorrects && next.summary}
       {!onlyCorrects && submit}
-      {canSwitch() && !next.compiled?.isFull && (
-        <details>
-          <summary>{t.designer.largerRegisters}</summary>
-          <SwitchOffer />
-        </details>
-      )}
     </>
   );
 }
@@ -166,7 +166,7 @@ function ChangeRegister({
             {t.register.addWorkbook}
           </Button>
         )}
-        {query.data && <SourceButton files={[query.data]} />}
+        {query.data && <SourceButton name={contract.name} source={query.data.source} />}
         {tables.length > 0 && <RetireButton tables={tables} text={t.retiring.register} />}
       </Heading>
       <div role="status" ref={status} tabIndex={-1}>
@@ -197,6 +197,12 @@ function ChangeRegister({
   );
 }
 
+/** Until the switch, an admin can still change the source, and register it at a terminal. */
+function StoredSource({name}: {name: string}): JSX.Element | null {
+  const {data: source} = useQuery([], (signal) => requestSource(name, signal), [name]);
+  return source ? <SourceButton name={name} source={source} /> : null;
+}
+
 export function ChangeRegisterPage({args: [name, task]}: PageProps): JSX.Element {
   const contract = findContract(name);
   if (!contract) return <NotFound />;
@@ -205,7 +211,7 @@ export function ChangeRegisterPage({args: [name, task]}: PageProps): JSX.Element
   const obstacle = findObstacle();
   return obstacle ? (
     <>
-      <Heading title={t.designer.change} />
+      <Heading title={t.designer.change}>{needsSwitch() && <StoredSource name={name} />}</Heading>
       {obstacle}
     </>
   ) : (

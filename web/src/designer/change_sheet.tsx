@@ -17,7 +17,7 @@ import {KeepOn, findKeepable} from "./offers/keep_on";
 import type {PublishedView} from "./offers/published";
 import {usePresentSource} from "./present_source";
 import type {Edit} from "./requests";
-import {Objections, describeRefusal, isAboutLimit, listObstacles} from "./submit";
+import {Objections, describeRefusal, listObstacles} from "./submit";
 
 /** `source` is the version with which the dialog has opened. */
 export type ChangeBasis = {title: string; collection: string; source: string};
@@ -46,7 +46,6 @@ export function ChangeSheet({
   const [otherChange] = useOpenChange(contract);
   const [isSending, setSending] = useState(false);
   const [sent, setSent] = useState<Sent>();
-  const [excess, setExcess] = useState<unknown>();
   const present = usePresentSource(contract, first, isSending || !!sent);
   const {compiled, error, summary, send, ...next} = useNextVersion(present.source, edits, ticks);
   const isLoading = present.isLoading || next.isLoading;
@@ -57,17 +56,14 @@ export function ChangeSheet({
   const recalculates = edits[0]?.verb === "compute" && listFormulas(collection).join() !== formulas;
   const isDone = isApplied && sent.roles.read.length + ending.length === 0 && !recalculates;
   useEffect(() => (isDone ? (onDone ?? closeDialog)() : undefined), [isDone]);
-  useEffect(() => setExcess(undefined), [compiled]);
   async function submit(): Promise<boolean> {
     setSending(true);
-    setExcess(undefined);
     try {
       if (await present.isOvertaken()) return false;
       if (!onDone) setEnding(await findKeepable(compiled));
       setSent(await send());
     } catch (cause) {
-      if (!isAboutLimit(cause)) throw new Error(describeRefusal(cause), {cause});
-      setExcess(cause);
+      throw new Error(describeRefusal(cause), {cause});
     } finally {
       setSending(false);
     }
@@ -106,7 +102,7 @@ export function ChangeSheet({
         {summary}
         <Objections
           versions={compiled ? [compiled] : []}
-          errors={[hasLostColumn ? new Error(t.column.changedMeanwhile) : error, excess]}
+          errors={[hasLostColumn ? new Error(t.column.changedMeanwhile) : error]}
           advice={compiled?.errors && changesColumn ? t.column.isUsed : t.designer.cannotChange}
         />
         {!onDone && !!keepable.data?.length && <p>{t.publishing.mayKeepOn}</p>}

@@ -11,7 +11,7 @@ import {labelOf, labelOfView} from "../texts/format";
 import {Button} from "../ui/basics";
 import {CertificateButton} from "./certificate/sheet";
 import {type Edits, withEdit} from "./collection_edits";
-import {hasProtocol3, listDeclaredColumns} from "./columns";
+import {listDeclaredColumns} from "./columns";
 import {startConditions} from "./conditions";
 import {EditForm, hasForm} from "./edit_forms";
 import {GroupField} from "./group_field";
@@ -93,7 +93,7 @@ export function CollectionForm(props: Props): JSX.Element {
       <h2>
         <bdi>{labelOf(collection.name)}</bdi>
       </h2>
-      {hasProtocol3() && <GroupField {...props} />}
+      <GroupField {...props} />
       <Rules {...props} />
       {[...edits]
         .filter(
@@ -119,9 +119,9 @@ export function CollectionForm(props: Props): JSX.Element {
         </Button>
         {offer(designer.addView, {verb: "add_view", where: startConditions(shown)})}
         {offer(designer.addCheck, {verb: "add_check", where: startConditions(shown)})}
-        {hasProtocol3() && offer(designer.addSignOff, {verb: "add_sign_off", sign: startSignOff()})}
-        {hasProtocol3() && <CertificateButton table={collection.name} />}
-        {hasProtocol3() && <RenameTableButton table={collection.name} />}
+        {offer(designer.addSignOff, {verb: "add_sign_off", sign: startSignOff()})}
+        <CertificateButton table={collection.name} />
+        <RenameTableButton table={collection.name} />
         <RetireButton
           tables={[collection.name]}
           text={t.retiring.table}
@@ -143,7 +143,6 @@ export function NewCollections({collection, edits, onChange}: Props): JSX.Elemen
         number_label: t.designer.numberLabel,
       }),
     );
-  if (!hasProtocol3()) return <p class="under after">{t.designer.needsVersion3}</p>;
   return (
     <section>
       {[...edits]

@@ -6,7 +6,7 @@ import {findColumn} from "../registers/served_columns";
 import {contracts, describeCollection} from "../state/descriptions";
 import {hasRole} from "../state/network";
 import type {t} from "../texts";
-import {findChanges, hasProtocol3, listDeclaredColumns, listOfferedTypes} from "./columns";
+import {findChanges, listDeclaredColumns, listOfferedTypes} from "./columns";
 
 export type ColumnTask = keyof typeof t.column.tasks;
 
@@ -40,7 +40,7 @@ export function listColumnTasks(collection: string, name: string): ColumnTask[] 
     choices: column.kind === "choice" && !hasFormula,
     formula: hasFormula,
     length: findChanges(column).length,
-    type: hasProtocol3() && listOfferedTypes(column).length > 0,
+    type: listOfferedTypes(column).length > 0,
     remove: !isKey && !isConverting,
   };
   return (Object.keys(offered) as ColumnTask[]).filter((task) => offered[task]);

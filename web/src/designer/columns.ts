@@ -5,32 +5,23 @@ import {type Column, isRevision, listColumns} from "../registers/columns";
 import {withDerived} from "../registers/derived";
 import {findColumn} from "../registers/served_columns";
 import {describeCollection, listDescriptions} from "../state/descriptions";
-import {network} from "../state/network";
 
 export const FORMULA = "formula";
-/** The kinds that a new column can have, with the protocol version that each one needs. */
-const NEW_KINDS = new Map(
-  Object.entries({
-    string: 1,
-    text: 1,
-    int: 1,
-    decimal: 1,
-    date: 1,
-    bool: 1,
-    choice: 1,
-    file: 1,
-    [FORMULA]: 3,
-    time: 3,
-    organisation: 3,
-    wallet: 3,
-    email: 4,
-  }),
-);
-
-export const hasProtocol3 = (): boolean => network.value.protocol_version >= 3;
-const isKnownToNetwork = (kind: string): boolean =>
-  network.value.protocol_version >= (NEW_KINDS.get(kind) ?? 1);
-export const listNewKinds = (): string[] => [...NEW_KINDS.keys()].filter(isKnownToNetwork);
+export const NEW_KINDS = [
+  "string",
+  "text",
+  "int",
+  "decimal",
+  "date",
+  "bool",
+  "choice",
+  "file",
+  FORMULA,
+  "time",
+  "organisation",
+  "wallet",
+  "email",
+];
 
 export const listDeclaredColumns = (collection: string): Column[] =>
   withDerived(collection, listColumns(collection)).filter((column) => !isRevision(column));
@@ -62,9 +53,7 @@ export const findChanges = ({scope, name}: Column): RegisterChanges =>
 export function listOfferedTypes(column: Column): string[] {
   const {kinds, privacy} = findChanges(column);
   return [
-    ...kinds
-      .filter(isKnownToNetwork)
-      .flatMap((kind) => (kind === "ref" ? listReferenceTypes(column.scope.name) : kind)),
+    ...kinds.flatMap((kind) => (kind === "ref" ? listReferenceTypes(column.scope.name) : kind)),
     ...(privacy ? [OWN_TYPE] : []),
   ];
 }

@@ -9,7 +9,7 @@ import {isSimple} from "../registers/served_types";
 import {t} from "../texts";
 import "../texts/en/import";
 import {Button} from "../ui/basics";
-import {hasProtocol3, listDeclaredColumns} from "./columns";
+import {listDeclaredColumns} from "./columns";
 import {Conditions, isCompleteCondition} from "./conditions";
 import {type Option, SelectField, TextField, Tick} from "./controls";
 import type {Edit} from "./requests";
@@ -44,14 +44,12 @@ export const ViewNameFields = ({edit, change}: EditProps): JSX.Element => (
       value={edit.value}
       onChange={(value) => change({value})}
     />
-    {hasProtocol3() && (
-      <Tick
-        label={t.designer.view.attention}
-        advice={t.designer.view.attentionAdvice}
-        value={edit.attention}
-        onChange={(attention) => change({attention})}
-      />
-    )}
+    <Tick
+      label={t.designer.view.attention}
+      advice={t.designer.view.attentionAdvice}
+      value={edit.attention}
+      onChange={(attention) => change({attention})}
+    />
   </>
 );
 
@@ -60,7 +58,7 @@ function ViewFields(props: FieldsProps): JSX.Element {
   const words = t.designer.view;
   const none: Option = ["", words.none];
   const reached = listWithPaths(edit.collection, listDeclaredColumns).filter(
-    ({name, isDerived}) => hasProtocol3() && name.includes(".") && !isDerived,
+    ({name, isDerived}) => name.includes(".") && !isDerived,
   );
   const orders = columns.filter(isSimple).flatMap(({name, label}): Option[] => [
     [name, label],
@@ -93,14 +91,12 @@ function ViewFields(props: FieldsProps): JSX.Element {
           options={[none, ...orders]}
           onChange={(sort) => change({sort})}
         />
-        {hasProtocol3() && (
-          <SelectField
-            label={words.group}
-            value={edit.group}
-            options={[none, ...groups]}
-            onChange={(group) => change({group})}
-          />
-        )}
+        <SelectField
+          label={words.group}
+          value={edit.group}
+          options={[none, ...groups]}
+          onChange={(group) => change({group})}
+        />
       </div>
     </>
   );

@@ -8,7 +8,7 @@ import {isLoneOffice} from "../state/network";
 import {language, t} from "../texts";
 import "../texts/en/import";
 import {type ChangeBasis, ChangeSheet} from "./change_sheet";
-import {FORMULA, listNewKinds, listReferenceTypes} from "./columns";
+import {FORMULA, NEW_KINDS, listReferenceTypes} from "./columns";
 import {
   ChoicesField,
   DecimalsField,
@@ -74,7 +74,7 @@ export function NewColumnSheet({basis}: {basis: ChangeBasis}): JSX.Element {
   const {collection} = basis;
   const [label, setLabel] = useState("");
   const [edit, setEdit] = useState(() => startEdit(collection, "string"));
-  const types = [...listNewKinds(), ...listReferenceTypes(collection)].filter(
+  const types = [...NEW_KINDS, ...listReferenceTypes(collection)].filter(
     (kind) => kind !== "organisation" || !isLoneOffice.value,
   );
   const isComplete =

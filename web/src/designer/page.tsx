@@ -13,7 +13,6 @@ import {Button, Heading, NotFound} from "../ui/basics";
 import {Approval, OwnGrants} from "./approval";
 import {DesignStep} from "./workbook/design_step";
 import {ImportStep} from "./workbook/import_step";
-import {PartsStep} from "./parts";
 import {type Plan, loadPlan, storePlan} from "./workbook/plan";
 import {useRegistration} from "./workbook/plan_state";
 import {Destination} from "./proposal/destination";
@@ -55,12 +54,7 @@ function Designer({contract}: {contract?: string}): JSX.Element {
           onProposed={changePlan}
         />
       )}
-      {step === 2 &&
-        (plan!.parts ? (
-          <PartsStep parts={plan!.parts} title={plan!.title} startsAtOnce={!!file} />
-        ) : (
-          <Approval id={plan!.change!} advice={designer.comeBack} />
-        ))}
+      {step === 2 && plan!.change && <Approval id={plan!.change} advice={designer.comeBack} />}
       {step > 2 && (
         <>
           <OwnGrants roles={plan!.roles} />

@@ -9,7 +9,6 @@ import type {Filter} from "../state/list_views";
 import {t} from "../texts";
 import {openDialog, showDialog} from "../widgets/dialog";
 import {Sheet} from "../widgets/sheet";
-import {hasProtocol3} from "./columns";
 import {convertCondition} from "./conversion/convert_condition";
 import {ViewNameFields} from "./edit_forms";
 import type {Condition, Edit} from "./requests";
@@ -50,7 +49,8 @@ export function convertView(view: ViewProposal): Edit {
     value: view.name,
     where,
     sort: /^-?key$/.test(sort) ? "" : sort,
-    ...(hasProtocol3() && {group, columns}),
+    group,
+    columns,
   };
 }
 
@@ -71,7 +71,6 @@ function ViewSheet({first}: {first: Edit}): JSX.Element {
         <p class="under after">
           {words.isPublic} {others > 0 && t.members.othersApprove(others)}
         </p>
-        {!hasProtocol3() && <p class="under after">{t.designer.needsVersion3}</p>}
       </div>
     </Sheet>
   );

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Signs what `jotchain contract register` signs: the uploads, and then one change.
-import {hashText} from "jotchain/encoding";
 import {nowSeconds} from "jotchain/time";
 import type {Action} from "jotchain/types";
 import {staySignedIn} from "../state/activity";
@@ -8,15 +7,11 @@ import {costOf, countFitting} from "../state/batch";
 import {save} from "../state/changes";
 import {network} from "../state/network";
 import {client} from "../state/session";
-import {FUNCTION_TYPE, listUploads} from "./draft_size";
 import type {Compiled, Draft} from "./requests";
 
 const UPLOAD_GAS = 40_000;
 /** A node keeps at most 256 pending transactions of one wallet. */
 const PENDING_UPLOADS_MAX = 64;
-
-const sign = (type: string, payload: object): Promise<string> =>
-  client.signer!.signToken(type, {...payload, iat: nowSeconds()});
 
 /** The node executes the pending transactions of a wallet in order, so several can wait. */
 async function uploadParts(actions: Action[]): Promise<void> {
@@ -32,24 +27,12 @@ async function uploadParts(actions: Action[]): Promise<void> {
   await Promise.all(sent);
 }
 
-/** Returns the payload of the contract token. */
-async function uploadDraft(source: string, draft: Draft): Promise<object> {
-  if (draft.uploads) {
-    await uploadParts(draft.uploads);
-    return draft.contract;
-  }
-  const tokens = await Promise.all(draft.functions.map((one) => sign(FUNCTION_TYPE, one)));
-  await uploadParts(listUploads(source, tokens));
-  return {...draft.contract, functions: await Promise.all(tokens.map(hashText))};
-}
-
-async function signAndSave(
-  source: string,
-  draft: Draft,
-  grants: Action[],
-  title: string,
-): Promise<string> {
-  const token = await sign("contract+jwt", await uploadDraft(source, draft));
+async function signAndSave(draft: Draft, grants: Action[], title: string): Promise<string> {
+  await uploadParts(draft.uploads);
+  const token = await client.signer!.signToken("contract+jwt", {
+    ...draft.contract,
+    iat: nowSeconds(),
+  });
   const change = await save([{action: "contract.register", token}, ...draft.guards, ...grants], {
     title,
   });
@@ -58,5 +41,5 @@ async function signAndSave(
 }
 
 /** Returns its id when a block has the change.  Further admins may have to approve it. */
-export const register = ({source, draft}: Compiled, grants: Action[], title: string) =>
-  staySignedIn(signAndSave(source, draft!, grants, title));
+export const register = ({draft}: Compiled, grants: Action[], title: string) =>
+  staySignedIn(signAndSave(draft!, grants, title));

@@ -25,12 +25,10 @@ import {apiPath} from "jotchain/transport";
 import type {Schema, With} from "jotchain/types";
 import {useRef} from "preact/hooks";
 import {type LastLine, throwIfRefused, withOptions} from "../import/preview";
-import {network} from "../state/network";
 import {type Query, useQuery} from "../state/query";
 import {client, walletId} from "../state/session";
 import {readLines, rethrow, upload} from "../state/upload";
 import {language as pageLanguage} from "../texts";
-import {exceedsProtocol} from "./draft_size";
 
 const TYPING_PAUSE_SECONDS = 0.4;
 
@@ -49,26 +47,23 @@ export type ProposedColumn = With<DesignColumn, "notes">;
 export type Sheet = Omit<With<DesignSheet, "range" | "sample" | "number">, "columns"> & {
   columns: ProposedColumn[];
 };
-export type Proposal = Omit<With<DesignProposal, "contracts">, "sheets"> & {sheets: Sheet[]};
+export type Proposal = Omit<DesignProposal, "sheets"> & {sheets: Sheet[]};
 export type Grant = DesignGrant;
 
 export type Condition = With<DesignCondition, "member" | "op">;
 /** It is about no single table. */
 export type WholeEdit = {verb: "correct" | "upgrade_template"};
-export type Edit = Omit<DesignEdit, "verb" | "type" | "where" | "sign" | "formula"> & {
+export type Edit = Omit<DesignEdit, "verb" | "type" | "where" | "sign"> & {
   verb: Exclude<DesignEdit["verb"], WholeEdit["verb"]>;
   type?: string;
   where?: Condition[];
   sign?: SignChoices;
-  formula?: string;
 };
-export type Draft = Required<Omit<DesignDraft, "uploads">> & Pick<DesignDraft, "uploads">;
+export type Draft = Required<DesignDraft>;
 export type Compiled = Omit<DesignCompiled, "draft"> & {
   draft?: Draft;
   /** The contract of the draft. */
   parsed?: Register;
-  /** It is too large for the protocol version of the network. */
-  isFull?: boolean;
 };
 
 export type Spellings = Pick<DesignCells, "date_order" | "decimal_mark">;
@@ -104,7 +99,7 @@ export async function propose(
 async function requestDraft(input: object, signal: AbortSignal): Promise<Compiled> {
   const body = {...input, signer: walletId.value, labels: pageLanguage.value};
   const compiled = (await ask("compile", toBlob(body), signal)).compiled!;
-  return {...compiled, parsed: compiled.draft?.register, isFull: exceedsProtocol(compiled)};
+  return {...compiled, parsed: compiled.draft?.register};
 }
 
 export const compile = (
@@ -119,16 +114,6 @@ export async function requestFormulas(
   signal: AbortSignal,
 ): Promise<Compiled["formulas"]> {
   return (await ask("compile", toBlob({source, language}), signal)).compiled!.formulas;
-}
-
-/** A wallet has one request at a time. */
-export async function compileEach(
-  parts: {source: string}[],
-  signal: AbortSignal,
-): Promise<Compiled[]> {
-  const all: Compiled[] = [];
-  for (const {source} of parts) all.push(await compile(source, [], signal));
-  return all;
 }
 
 /** Throws if a wallet would have too many roles. */
@@ -157,7 +142,7 @@ export const requestSource = async (contract: string, signal: AbortSignal): Prom
 /** `last` outlasts a refusal, so that the user can correct the form that it shows. */
 export type Answer<T> = Query<T> & {last?: T};
 
-/** Asks again whenever the user has changed the input and pauses, and with a new protocol. */
+/** Asks again whenever the user has changed the input and pauses. */
 export function useAnswer<T>(input: unknown, load: (signal: AbortSignal) => Promise<T>): Answer<T> {
   const last = useRef<T | undefined>(undefined);
   const query = useQuery(
@@ -166,7 +151,7 @@ export function useAnswer<T>(input: unknown, load: (signal: AbortSignal) => Prom
       if (last.current) await sleep(TYPING_PAUSE_SECONDS, signal);
       return load(signal);
     },
-    [input, network.value.protocol_version],
+    [input],
   );
   last.current = query.data ?? last.current;
   return {...query, last: last.current};

@@ -7,12 +7,12 @@ import {FileError, valuesOf} from "../import/preview";
 import {describeFailure} from "../import/remarks";
 import {TerminalNote, mayAdminister, neededApprovals} from "../members/common";
 import {DeveloperDetails, plainSentencesOf} from "../members/contract_sentences";
-import {SwitchOffer} from "../members/protocol_switch";
+import {SwitchOffer, describeNeededSwitch, needsSwitch} from "../members/protocol_switch";
 import {textsOf} from "../state/descriptions";
-import {hasRole, me, network} from "../state/network";
+import {hasRole, me} from "../state/network";
 import {nameRegister} from "../state/registers";
 import {t} from "../texts";
-import {asEnglish, asTranslated, joinTexts} from "../texts/coded_text";
+import {asEnglish, joinTexts} from "../texts/coded_text";
 import "../texts/en/designer";
 import "../texts/en/retiring";
 import {asSentence, labelOf} from "../texts/format";
@@ -31,28 +31,18 @@ export function findObstacle(): JSX.Element | null {
   );
   if (!hasRole("admin"))
     return <Empty icon="lock" title={t.designer.onlyAdmins} buttons={!me.value && signIn} />;
-  if (!mayAdminister()) return <TerminalNote />;
-  return network.value.protocol_version < 2 ? (
-    <Note kind="warn" title={t.designer.needsVersion2} />
-  ) : null;
+  if (needsSwitch()) return <SwitchOffer />;
+  return mayAdminister() ? null : <TerminalNote />;
 }
 
-type SourceFile = {name: string; source: string};
-
-export const SourceButton = ({files}: {files: SourceFile[]}): JSX.Element => (
-  <Button
-    icon="export"
-    onClick={() => {
-      for (const {name, source} of files) downloadFile(`${name}.jot`, source);
-    }}
-  >
+export const SourceButton = ({name, source}: {name: string; source: string}): JSX.Element => (
+  <Button icon="export" onClick={() => downloadFile(`${name}.jot`, source)}>
     {t.designer.download}
   </Button>
 );
 
 /** The page never takes functions or collections from others.  `--adopt` of the command does. */
-export function listObstacles({draft, errors = [], isFull}: Compiled): CodedText[] {
-  if (isFull) return [asTranslated(`${t.designer.isFull} ${t.designer.fullAdvice}`)];
+export function listObstacles({draft, errors = []}: Compiled): CodedText[] {
   return [
     ...(draft?.coded_obstacles ?? []),
     ...(draft?.coded_takeovers ?? []),
@@ -68,6 +58,7 @@ export function listObstacles({draft, errors = [], isFull}: Compiled): CodedText
 export function describeRefusal(error: unknown): string {
   const {code = "", params = {}} = error instanceof FileError ? error.remark : {};
   const texts: Record<string, string> = t.designer.refusals;
+  if (code === "needs_switch") return describeNeededSwitch();
   if (code === "too_many_roles") return t.designer.tooManyRoles(valuesOf({params}));
   if (code === "too_many_sheets") return t.designer.tooManySheets(valuesOf({params}));
   if (code === "table_referred_to") return t.retiring.referredTo(labelOf(String(params.referrer)));
@@ -78,10 +69,6 @@ export function describeRefusal(error: unknown): string {
       )
     : describeFailure(error);
 }
-
-/** Whether protocol version 4 has a higher limit than the one that has caused the error. */
-export const isAboutLimit = (error: unknown): boolean =>
-  error instanceof FileError && ["too_many_roles", "too_many_sheets"].includes(error.remark.code);
 
 /** The node can name lines of the source that stand against a change. */
 function Refusal({error}: {error: unknown}): JSX.Element {
@@ -103,7 +90,6 @@ export const titleChange = (contract: string): string =>
 export function requireNoObstacle(compiled: Compiled): void {
   const obstacles = listObstacles(compiled);
   const {text} = joinTexts(obstacles);
-  if (compiled.isFull) throw new Error(`${text} ${t.designer.whereToSwitch}`);
   if (obstacles.length > 0) throw new Error(`${t.designer.cannotChange} ${text}`);
 }
 
@@ -125,9 +111,8 @@ export async function submitEdit(contract: string, ...edits: Edit[]): Promise<st
 type Props = {
   name: string;
   compiled?: Compiled;
-  /** The further contracts that a new register needs, and the sources of all. */
-  further?: Compiled[];
-  files?: SourceFile[];
+  /** The form offers the source elsewhere, or not at all. */
+  hidesSource?: boolean;
   /** Why the node has not answered. */
   error: unknown;
   /** The compiled source is that of the form, and the user has confirmed what it asks. */
@@ -148,17 +133,10 @@ export function Objections({versions, errors, advice}: ObjectionsProps): JSX.Ele
     versions.flatMap((version) =>
       list(version).map((one) => plainSentencesOf(version.parsed).reword(one)),
     );
-  const isFull = versions.some((one) => one.isFull);
-  const obstacles = isFull ? [] : reword(listObstacles);
+  const obstacles = reword(listObstacles);
   return (
     <>
       {errors.map((one) => !!one && <Refusal error={one} />)}
-      {isFull && (
-        <Note kind="bad" title={t.designer.isFull}>
-          {t.designer.fullAdvice}
-        </Note>
-      )}
-      {(isFull || errors.some(isAboutLimit)) && <SwitchOffer />}
       <SwitchedOff versions={versions} />
       {reword((one) => one.coded_warnings ?? []).map((one) => (
         <Note key={one.text} kind="warn" title={<NodeText text={one} />} />
@@ -174,8 +152,8 @@ export function Objections({versions, errors, advice}: ObjectionsProps): JSX.Ele
 }
 
 export function Submit(props: Props): JSX.Element {
-  const {compiled, further = [], error} = props;
-  const all = compiled ? [compiled, ...further] : [];
+  const {compiled, error} = props;
+  const all = compiled ? [compiled] : [];
   const [isBusy, setBusy] = useState(false);
   const [refusal, setRefusal] = useState<unknown>();
   useEffect(() => setRefusal(undefined), [compiled]);
@@ -196,8 +174,8 @@ export function Submit(props: Props): JSX.Element {
       <button type="button" class="main" aria-disabled={!canSubmit} onClick={submit}>
         {props.labels[others > 0 ? 1 : 0]}
       </button>
-      {compiled && props.files?.length !== 0 && (
-        <SourceButton files={props.files ?? [{name: props.name, source: compiled.source}]} />
+      {compiled && !props.hidesSource && (
+        <SourceButton name={props.name} source={compiled.source} />
       )}
       {props.children}
     </>

@@ -2,11 +2,8 @@
 // Leads an admin to the next version of a register's template.
 import type {Register} from "jotchain/api";
 import type {JSX} from "preact";
-import {NEWEST_PROTOCOL} from "../members/describe_actions";
-import {SwitchOffer} from "../members/protocol_switch";
 import {listDeclaredCertificates} from "../state/certificates";
 import {findUpgradeNotice} from "../state/known_faults";
-import {network} from "../state/network";
 import {t} from "../texts";
 import {asSentence, formatList, inWords, labelOf} from "../texts/format";
 import {NodeText} from "../texts/node_text";
@@ -55,14 +52,7 @@ export function UpgradeForm(props: Props): JSX.Element {
       <Note kind="good" title={asSentence(t.upgrade.title(labelOf(name)))}>
         {t.upgrade.advice} <NodeText text={notice} />
       </Note>
-      {network.value.protocol_version < NEWEST_PROTOCOL ? (
-        <>
-          <p>{t.upgrade.switchFirst}</p>
-          <SwitchOffer />
-        </>
-      ) : (
-        <Review {...props} />
-      )}
+      <Review {...props} />
     </>
   );
 }

@@ -5,6 +5,7 @@ import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {registerTemplate} from "../designer/templates";
 import {TerminalNote, mayAdminister} from "../members/common";
+import {SwitchOffer, needsSwitch} from "../members/protocol_switch";
 import {limitRoles} from "../members/role_limit";
 import {describeError} from "../state/errors";
 import {findOrganisation, hasRole, isContractProposed, me} from "../state/network";
@@ -35,6 +36,7 @@ export function FirstUse({template}: {template: OfficeTemplate}): VNode {
   }
   if (isContractProposed(template.collection))
     return <Note kind="lock" title={words.needsApproval} />;
+  if (hasRole("admin") && needsSwitch()) return <SwitchOffer />;
   if (hasRole("admin") && !mayAdminister()) return <TerminalNote />;
   const button = (
     <Button class="main" disabled={isBusy} onClick={setUp}>

@@ -9,8 +9,6 @@ const texts: DocumentTexts = {
       notSetUp: "Dokumente sind noch nicht eingerichtet",
       setUpAdvice: "Ein Admin tut das einmal. Kein Register ändert sich dadurch.",
       addContract: "Dokumente einrichten",
-      needsProtocol:
-        "Dokumente brauchen eine neuere Protokollversion. Stellen Sie erst das Netzwerk um.",
       needsApproval: "Dokumente sind eingerichtet, sobald die anderen Admins zugestimmt haben.",
       needsRole: (role) =>
         `Um Vorlagen zu schreiben, brauchen Sie die Rolle ${role}. Ein Admin oder Ihre Leitung vergibt sie auf dieser Seite.`,

@@ -7,7 +7,6 @@ const texts = {
       notSetUp: "Documents are not set up yet",
       setUpAdvice: "An admin does this once. It changes no register.",
       addContract: "Set up documents",
-      needsProtocol: "Documents need a newer protocol version. Upgrade the network first.",
       needsApproval: "Documents are set up as soon as the other admins have approved.",
       needsRole: (role: string): string =>
         `To write wordings, you need the role ${role}. An admin or your manager gives it on this page.`,

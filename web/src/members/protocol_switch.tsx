@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Leads an admin from version 3 of the protocol to version 4, whose registers can be larger.
+// Leads an admin to version 4 of the protocol, which the designer and the templates need.
 import {setParams} from "jotchain/actions";
 import type {ChangeWarning} from "jotchain/types";
 import type {JSX} from "preact";
@@ -25,8 +25,19 @@ const SWITCH = setParams({protocol_version: NEWEST_PROTOCOL});
 /** The record `params/next`. */
 type Plan = {protocol_version: number; from: number; not_before?: number};
 
-/** A network can switch only to the next version. */
-export const canSwitch = (): boolean => network.value.protocol_version === NEWEST_PROTOCOL - 1;
+export const needsSwitch = (): boolean => network.value.protocol_version < NEWEST_PROTOCOL;
+
+/** A network can switch only to the next version, and this page prepares only the last step. */
+const canPrepare = (): boolean =>
+  network.value.protocol_version === NEWEST_PROTOCOL - 1 && mayAdminister();
+
+const describeNextStep = (): string =>
+  t.protocolSwitch.nextStep(
+    `jotchain network params --protocol-version ${network.value.protocol_version + 1}`,
+  );
+
+export const describeNeededSwitch = (): string =>
+  `${t.protocolSwitch.offer} ${t.protocolSwitch.offerAdvice} ${describeNextStep()}`;
 
 export const isSwitch = ({action, changes}: Record<string, unknown>): boolean =>
   action === SWITCH.action && memberOf(changes, "protocol_version") === NEWEST_PROTOCOL;
@@ -115,11 +126,11 @@ function Offer(): JSX.Element | null {
   const words = t.protocolSwitch;
   const button = <Button onClick={() => showDialog(<SwitchSheet />)}>{words.prepare}</Button>;
   return (
-    <Note kind="lock" title={words.offer} buttons={mayAdminister() && button}>
-      {words.offerAdvice}
+    <Note kind="lock" title={words.offer} buttons={canPrepare() && button}>
+      {words.offerAdvice} {!canPrepare() && describeNextStep()}
     </Note>
   );
 }
 
-/** Shows nothing in a network that cannot switch. */
-export const SwitchOffer = (): JSX.Element | null => (canSwitch() ? <Offer /> : null);
+/** Shows nothing in a network that needs no switch. */
+export const SwitchOffer = (): JSX.Element | null => (needsSwitch() ? <Offer /> : null);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page Rights.  With the id of a wallet in its address, it shows that person.
 import type {JSX} from "preact";
-import {hasProtocol3} from "../designer/columns";
+import {SwitchOffer, needsSwitch} from "../members/protocol_switch";
 import {type Option, SelectField} from "../designer/controls";
 import {RetiredReaders} from "../designer/retiring/unused_roles";
 import {useTableChoice} from "../designer/table_choice";
@@ -26,7 +26,7 @@ const Overview = ({table}: {table: string}): JSX.Element => (
     {me.value && <Acceptances />}
     {me.value && <NodeWarning />}
     <PeopleWarnings people={listPeople()} />
-    {!hasProtocol3() && <Note kind="lock" title={t.rights.needsVersion3} />}
+    {hasRole("admin") && <SwitchOffer />}
     <TableRoles table={table} />
   </>
 );
@@ -43,7 +43,7 @@ export function RightsPage(): JSX.Element {
   return (
     <div class="rights">
       <Heading title={t.navigation.rights} under={words.introduction}>
-        {hasTables && hasRole("admin") && hasProtocol3() && (
+        {hasTables && hasRole("admin") && !needsSwitch() && (
           <Button
             class="main"
             icon="plus"

@@ -2,7 +2,6 @@
 // What each role may do with one table.
 import type {JSX} from "preact";
 import {mayChangeColumns} from "../designer/column_tasks";
-import {hasProtocol3} from "../designer/columns";
 import {nameMember} from "../members/common";
 import {isForWork, isPowerful, labelRole, listUsedRoles} from "../members/roles";
 import {nameColumns, readTableRights, selectRights} from "../members/table_rights";
@@ -17,8 +16,6 @@ import {Lines, listLines} from "./lines";
 import {PeopleSheet, listPeople} from "./people_sheet";
 import {showRoleSheet, titleRights} from "./role_sheet";
 import {StatusSheet, listStatusColumns} from "./steps_sheet";
-
-const mayEdit = (table: string): boolean => hasProtocol3() && mayChangeColumns(table);
 
 function Holders({role}: {role: string}): JSX.Element {
   const holders = listPeople().filter(({roles}) => roles.includes(role));
@@ -42,7 +39,7 @@ type CellProps = {table: string; lines: string[]; title: string; onEdit?: () => 
 const Cell = ({table, lines, title, onEdit}: CellProps): JSX.Element => (
   <td>
     {lines.length > 0 && <Lines lines={lines} />}
-    {onEdit && mayEdit(table) ? (
+    {onEdit && mayChangeColumns(table) ? (
       <Button
         class="quiet"
         icon={lines.length > 0 ? undefined : "plus"}

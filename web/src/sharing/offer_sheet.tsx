@@ -3,7 +3,6 @@
 import type {ComponentChildren as Children, JSX} from "preact";
 import {type ChangeBasis, ChangeSheet} from "../designer/change_sheet";
 import {showWithSource} from "../designer/column_sheets";
-import {hasProtocol3} from "../designer/columns";
 import type {Option} from "../designer/controls";
 import type {Edit} from "../designer/requests";
 import {Ticks} from "../rights/ticks";
@@ -12,8 +11,7 @@ import {t} from "../texts";
 import "../texts/en/sharing";
 import {labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
-import {closeDialog, showDialog} from "../widgets/dialog";
-import {Sheet} from "../widgets/sheet";
+import {closeDialog} from "../widgets/dialog";
 import {linkToPreview} from "../designer/offers/published";
 
 type ColumnsProps = {
@@ -72,16 +70,8 @@ export function OfferSheet({basis, edit, isComplete, unchanged, children}: Props
   );
 }
 
-export async function showOfferSheet(
+export const showOfferSheet = (
   task: string,
   collection: string,
   render: (basis: ChangeBasis) => JSX.Element,
-): Promise<void> {
-  const title = `${task}: ${labelOf(collection)}`;
-  if (hasProtocol3()) return showWithSource(title, collection, render);
-  showDialog(
-    <Sheet title={title}>
-      <Note kind="lock" title={t.publishing.needsVersion3} />
-    </Sheet>,
-  );
-}
+): Promise<void> => showWithSource(`${task}: ${labelOf(collection)}`, collection, render);

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-// The registers that an admin should give a new version: for known faults, or for a newer template.
+// The registers that an admin should give a new version: for known faults, for a newer template,
+// or for a decision about their history.
 import {language, t} from "../texts";
 import "../texts/en/inbox";
-import {labelOf} from "../texts/format";
+import {formatList, labelOf} from "../texts/format";
 import {contracts, isDeclared} from "./descriptions";
 import {hasRole, network} from "./network";
 import {linkTo} from "./router";
@@ -45,3 +46,15 @@ export const listCorrectionTasks = (): Task[] =>
       text: t.knownFaults.advice,
       action: t.knownFaults.change,
     }));
+
+export const listUndecidedTables = (name: string): string[] =>
+  network.value.undecided_histories.find(({contract}) => contract === name)?.tables ?? [];
+
+export const listHistoryTasks = (): Task[] =>
+  (hasRole("admin") ? network.value.undecided_histories : []).map(({contract, tables}) => ({
+    icon: "warn",
+    link: linkTo("design", contract),
+    title: t.missingHistory.title(formatList(tables.map((table) => labelOf(table)))),
+    text: t.missingHistory.loss,
+    action: t.missingHistory.decide,
+  }));

@@ -272,7 +272,7 @@ function followNetwork() {
     follow([":requests", ":transaction", ":wallet", "changes"], signal,
       async () => attention.value = await client.attention());
     return Promise.all([
-      follow(["params", "functions"], signal,
+      follow(["params", "functions", "epochs"], signal,
         async () => network.value = await client.request("/v1/network")),
       follow([":language", "functions", "epochs"], signal, loadFunctions),
       follow([":members", "roles"], signal, loadMembers),

@@ -28,7 +28,7 @@ import {Loaded} from "../../widgets/loaded";
 import {Sheet} from "../../widgets/sheet";
 import type {Roles} from "../access";
 import {Approval, OwnGrants, useOpenChange} from "../approval";
-import {hasProtocol3, listDeclaredColumns} from "../columns";
+import {listDeclaredColumns} from "../columns";
 import {Misfits, useCheck} from "../misfits";
 import {findObstacle, submitEdit} from "../submit";
 import {SwitchedOffBy} from "../switched_off";
@@ -217,7 +217,6 @@ export function ConversionSheet({column, preset, onDone}: Props): JSX.Element {
     const change = <Change contract={findContract(contract)!} {...{conversion, preset}} />;
     if (isReplaced(name, column.name)) return change;
     if (listReplaced(name).length > 0) return <ConversionNote collection={name} />;
-    if (!hasProtocol3()) return <Note kind="lock" title={t.designer.needsVersion3} />;
     return findObstacle() ?? change;
   }
   const task = t.column.tasks[preset?.characters ? "length" : "type"];

@@ -197,7 +197,7 @@ function Plan({contract, conversion, survey, onSent, first}: Props & {first: Edi
       </section>
       <Submit
         name={contract.name}
-        files={[]}
+        hidesSource
         compiled={answer.data}
         error={answer.error}
         onSubmit={submit}

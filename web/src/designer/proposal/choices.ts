@@ -2,7 +2,6 @@
 // The user's choices, and what applies where the user has chosen nothing.
 import {hasRole} from "../../state/network";
 import {type Roles, listGivenRole} from "../access";
-import {hasProtocol3} from "../columns";
 import type {Choices, ColumnChoices, Proposal, Sheet, SheetChoices} from "../requests";
 import {listTakenColumns} from "./wording";
 
@@ -38,14 +37,10 @@ export const replaceSheetChoices = ({sheets}: Choices, chosen: SheetChoices): Pa
 });
 
 /** Further tables follow their register.  One of its writing roles is enough for the import. */
-export function addDefaults(choices: Choices, register?: Proposal["register"]): Choices {
-  if (!register) {
-    const trail = {history: true, history_years: 0, erase_role: "admin"};
-    return {role: "clerk", ...(hasProtocol3() && trail), ...choices};
-  }
+export function addDefaults(choices: Choices, {history, register}: Proposal): Choices {
+  if (!register) return {role: "clerk", history, history_years: 0, erase_role: "admin", ...choices};
   const {
     roles,
-    history,
     history_years,
     erase_roles: [erase_role],
     reasons,

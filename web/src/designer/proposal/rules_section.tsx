@@ -5,7 +5,6 @@ import {useState} from "preact/hooks";
 import {t} from "../../texts";
 import {formatList} from "../../texts/format";
 import {Access, type Roles, type Ticks, nameHolders} from "../access";
-import {hasProtocol3} from "../columns";
 import {TextField} from "../controls";
 import type {Choices, Proposal} from "../requests";
 import {SourceButton} from "../submit";
@@ -87,21 +86,17 @@ export function RulesSection(props: Props): JSX.Element {
       </header>
       {isOpen ? (
         <div class="adjustments">
-          {hasProtocol3() ? (
-            <TrailForm
-              choices={choices}
-              hasPrivate={roles.read.length > 0}
-              onChange={props.onChange}
-            />
-          ) : (
-            <p class="under">{t.designer.needsVersion3}</p>
-          )}
+          <TrailForm
+            choices={choices}
+            hasPrivate={roles.read.length > 0}
+            onChange={props.onChange}
+          />
           <Access roles={roles} ticks={ticks} onChange={props.onTicks}>
             <RoleFields {...props} />
           </Access>
-          {proposal.contracts.length > 0 && (
+          {proposal.source && (
             <p class="after">
-              <SourceButton files={proposal.contracts} />
+              <SourceButton name={proposal.contract} source={proposal.source} />
             </p>
           )}
         </div>

@@ -5,7 +5,6 @@ import {useState} from "preact/hooks";
 import type {ChosenFile} from "../../import/file_drop";
 import {FileError, valuesOf} from "../../import/preview";
 import {describeFailure} from "../../import/remarks";
-import {SwitchOffer} from "../../members/protocol_switch";
 import {findOwnZone} from "../../registers/time_zone";
 import {contracts} from "../../state/descriptions";
 import {attention} from "../../state/network";
@@ -18,7 +17,6 @@ import {NodeText} from "../../texts/node_text";
 import {Button, Loading, Note} from "../../ui/basics";
 import {type Ticks, followRegister, planGrants} from "../access";
 import {TextField} from "../controls";
-import {isRegistered, titleRegistration} from "../parts";
 import {type Plan, planSheets} from "./plan";
 import {addDefaults, listRoles} from "../proposal/choices";
 import {labelRegister} from "../proposal/destination";
@@ -31,13 +29,13 @@ import {
   type Choices,
   type Compiled,
   type Proposal,
-  compileEach,
+  compile,
   propose,
   useAnswer,
 } from "../requests";
 import {Submit, titleChange} from "../submit";
 
-type Design = {proposal: Proposal; compiled: Compiled[]};
+type Design = {proposal: Proposal; compiled?: Compiled};
 type Props = {
   file: ChosenFile;
   /** A contract of the register that gets the tables.  Without one, they become a new register. */
@@ -64,32 +62,22 @@ function SizeNote({proposal}: {proposal: Proposal}): JSX.Element | null {
         {designer.noRoomAdvice}
       </Note>
     );
-  if (proposal.obstacle) {
-    const {code} = proposal.obstacle;
-    if (code === "register_too_large")
-      return (
-        <Note kind="bad" title={designer.registerTooLarge}>
-          <NodeText text={asSentence(String(proposal.obstacle.params.cause))} />
-        </Note>
-      );
-    const describe = code === "group_too_large" ? designer.groupTooLarge : designer.sheetTooLarge;
-    return <Note kind="bad" title={describe(valuesOf(proposal.obstacle))} />;
-  }
-  const count = proposal.contracts.length;
-  return count > 1 ? <Note kind="lock" title={designer.hasParts(count)} /> : null;
+  if (!proposal.obstacle) return null;
+  return (
+    <Note kind="bad" title={designer.registerTooLarge}>
+      <NodeText text={asSentence(String(proposal.obstacle.params.cause))} />
+    </Note>
+  );
 }
 
 /** Says what the limits of a register do to the workbook. */
 function Limits({proposal}: {proposal: Proposal}): JSX.Element {
-  const {obstacle, sheets, contracts: parts} = proposal;
+  const {sheets} = proposal;
   const omission = sheets.find((one) => one.why_left_out?.code === "too_many_sheets")?.why_left_out;
-  // The limits of one table are the same in all versions of the protocol.
-  const isTooLarge = !!obstacle && obstacle.code !== "sheet_too_large";
   return (
     <>
       {omission && <Note kind="warn" title={t.designer.tooManySheets(valuesOf(omission))} />}
       <SizeNote proposal={proposal} />
-      {(omission || isTooLarge || parts.length > 1) && <SwitchOffer />}
     </>
   );
 }
@@ -119,20 +107,12 @@ function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.E
     ...ticksByRegister.get(existing && contract),
   };
   const isRefused = isAboutPlace(answer.error);
-  // The same design finishes a registration that was interrupted in another browser.
-  const [next, ...further] = compiled.filter(({draft}) => !isRegistered(draft?.contract.source));
-  const isBegun = !!next && next !== compiled[0];
-  const conflict = isBegun ? null : findConflict(proposal);
+  const conflict = findConflict(proposal);
   async function submit(version: Compiled): Promise<void> {
     const title = existing ? labelRegister(contract) : choices.title;
     const sheets = await planSheets(proposal);
     const grants = await planGrants(version, roles, ticks);
     const sourceId = version.draft!.contract.source;
-    const parts = [version, ...further].map(({source, draft}, index) => ({
-      source,
-      sourceId: draft!.contract.source,
-      grants: index === 0 ? grants : [],
-    }));
     const plan = {
       title,
       roles,
@@ -142,8 +122,7 @@ function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.E
       version: version.draft!.contract.version,
       isAddition: !!existing,
     };
-    if (compiled.length > 1) return onProposed({...plan, parts});
-    const subject = existing ? titleChange(contract) : titleRegistration(title);
+    const subject = existing ? titleChange(contract) : `${designer.title}: ${title}`;
     onProposed({...plan, change: await register(version, grants, subject)});
   }
   return (
@@ -173,16 +152,15 @@ function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.E
         onTicks={(changed) => setTicks(new Map(ticksByRegister).set(existing && contract, changed))}
       />
       {published.section}
-      {(conflict || compiled.length === 0) && (
+      {(conflict || !compiled) && (
         <p class="hint warning after">
           {proposal.order.length > 0 ? designer.incomplete : designer.noTable}
         </p>
       )}
       <Submit
         name={contract}
-        compiled={conflict ? undefined : next}
-        further={further}
-        files={[]}
+        compiled={conflict ? undefined : compiled}
+        hidesSource
         error={isRefused ? undefined : answer.error}
         isReady={!answer.isLoading && !answer.error && published.isConfirmed}
         onSubmit={submit}
@@ -212,19 +190,20 @@ export function DesignStep(props: Props): JSX.Element {
     time_zone: findOwnZone(),
     number_label: t.designer.numberLabel,
   });
-  const sent = addTo ? {...chosen, add_to: addTo} : addDefaults(chosen);
+  const sent = addTo ? {...chosen, add_to: addTo} : chosen;
   // Another admin may change the register meanwhile.
   const versions = addTo && listParts(addTo).map(({version}) => version);
   const answer = useAnswer([sent, versions], async (signal): Promise<Design> => {
     const proposal = await propose(file.bytes, sent, signal);
-    return {proposal, compiled: await compileEach(proposal.contracts, signal)};
+    if (!proposal.source) return {proposal};
+    return {proposal, compiled: await compile(proposal.source, [], signal)};
   });
   if (answer.last)
     return (
       <Form
         {...props}
         answer={answer}
-        choices={addDefaults(chosen, answer.last.proposal.register)}
+        choices={addDefaults(chosen, answer.last.proposal)}
         onChange={(part) => setChosen({...chosen, ...part})}
       />
     );

@@ -2,7 +2,6 @@
 // What is left to do for a register that is proposed.  The browser keeps it across a reload.  It
 // has nothing of the rows, so the user chooses the file again.
 import {hashText} from "jotchain/encoding";
-import type {Action} from "jotchain/types";
 import type {Options} from "../../import/preview";
 import {network} from "../../state/network";
 import {walletId} from "../../state/session";
@@ -19,8 +18,6 @@ export type PlannedSheet = {
   privateColumns?: number[];
   result?: {saved: number; faulty: number};
 };
-/** A contract of a register that has several, with the actions that follow it in its change. */
-export type Part = {source: string; sourceId: string; grants: Action[]};
 export type Plan = {
   title: string;
   contract: string;
@@ -31,9 +28,8 @@ export type Plan = {
   roles: Roles;
   /** The tables join a register that exists. */
   isAddition?: boolean;
-  /** The id of the transaction, and so of the change if it is proposed.  `parts` replace it. */
+  /** The id of the transaction, and so of the change if it is proposed. */
   change?: string;
-  parts?: Part[];
   /** In the order of their import. */
   sheets: PlannedSheet[];
 };

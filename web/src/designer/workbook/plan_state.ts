@@ -9,9 +9,12 @@ import {findPresentName, isReplaced} from "../../registers/served_columns";
 import {contracts} from "../../state/descriptions";
 import {findFunction} from "../../state/network";
 import {useQuery} from "../../state/query";
-import {isRegistered} from "../parts";
 import {isClosed} from "../retiring/tables";
 import type {Plan, PlannedSheet} from "./plan";
+
+/** The name is not enough: another source with it could publish other columns. */
+const isRegistered = (sourceId: string): boolean =>
+  contracts.value.some((one) => one.source_id === sourceId && !one.retired);
 
 /** A change that needs no further approval has no record. */
 async function wasApplied(change: string): Promise<boolean> {
@@ -19,7 +22,7 @@ async function wasApplied(change: string): Promise<boolean> {
   return ended === null || ended?.end === "applied";
 }
 
-/** Returns whether the sources of the plan are or were registered, and notes that in the plan. */
+/** Returns whether the source of the plan is or was registered, and notes that in the plan. */
 export function useRegistration(plan: Plan | undefined, onChange: (plan: Plan) => void): boolean {
   const isSuperseded = contracts.value.some(
     ({name, version, retired}) =>
@@ -33,9 +36,7 @@ export function useRegistration(plan: Plan | undefined, onChange: (plan: Plan) =
   ).data;
   const isDone =
     !!plan &&
-    (!!plan.wasRegistered ||
-      (!!change && applied === change) ||
-      (plan.parts ?? [plan]).every(({sourceId}) => isRegistered(sourceId)));
+    (!!plan.wasRegistered || (!!change && applied === change) || isRegistered(plan.sourceId));
   useEffect(() => {
     if (isDone && !plan.wasRegistered) onChange({...plan, wasRegistered: true});
   }, [isDone]);

@@ -5,7 +5,6 @@ import type {NodeRemark} from "../../import/preview";
 import {Examples} from "../../import/questions";
 import {t} from "../../texts";
 import "../../texts/en/import";
-import {hasProtocol3} from "../columns";
 import {TextField, Tick, listDecimals} from "../controls";
 import {type SheetProps, changeColumn} from "../proposal/choices";
 import {
@@ -158,20 +157,18 @@ export function SheetForm(props: SheetProps): JSX.Element {
         value={chosen.label ?? sheet.label}
         onChange={(label) => onChange({...chosen, label})}
       />
-      {hasProtocol3() && (
-        <Tick
-          label={designer.number}
-          advice={designer.numberAdvice}
-          value={!chosen.columns.some(({key}) => key) && (chosen.number ?? sheet.number)}
-          onChange={(number) =>
-            onChange({
-              ...chosen,
-              number,
-              columns: chosen.columns.map((one) => ({...one, key: undefined})),
-            })
-          }
-        />
-      )}
+      <Tick
+        label={designer.number}
+        advice={designer.numberAdvice}
+        value={!chosen.columns.some(({key}) => key) && (chosen.number ?? sheet.number)}
+        onChange={(number) =>
+          onChange({
+            ...chosen,
+            number,
+            columns: chosen.columns.map((one) => ({...one, key: undefined})),
+          })
+        }
+      />
       <table class="stack grid columns">
         <thead>
           <tr>
@@ -195,9 +192,6 @@ export function SheetForm(props: SheetProps): JSX.Element {
         </tbody>
       </table>
       <p class="under after">{designer.privateAdvice}</p>
-      {!hasProtocol3() && sheet.columns.some((one) => one.type === "decimal" && !one.left_out) && (
-        <p class="under after">{designer.decimalsStay}</p>
-      )}
     </>
   );
 }

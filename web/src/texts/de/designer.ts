@@ -8,8 +8,6 @@ const texts: DesignerTexts = {
     purpose: "Machen Sie aus einer Datei Tabellen, und importieren Sie ihre Zeilen.",
     steps: ["Datei", "Entwurf", "Freigabe", "Import"],
     onlyAdmins: "Nur ein Admin kann ein Register anlegen oder ändern",
-    needsVersion2:
-      "Register brauchen Protokollversion 2. Die Admins müssen das Netzwerk erst umstellen.",
     drop: "Legen Sie hier eine Arbeitsmappe oder eine CSV-Datei ab",
     dropAdvice: "Jedes Blatt wird eine Tabelle. Eine Zeile sollte seine Spalten benennen.",
     registerName: "Name des Registers",
@@ -79,7 +77,6 @@ const texts: DesignerTexts = {
         : `„${type}“ passt zu allen Zellen bis auf ${count}. Die erste steht in Zeile ${row}.`,
     columnTaken: (name) => `Eine andere Spalte heißt ${name}. Wählen Sie einen anderen Namen.`,
     countDecimals: (count) => (count === 1 ? "1 Nachkommastelle" : `${count} Nachkommastellen`),
-    decimalsStay: "Die Zahl der Nachkommastellen lässt sich später nicht ändern.",
     noKey: "Keine Spalte unterscheidet die Zeilen.",
     noKeyAdvice:
       "Kreuzen Sie unter „Anpassen“ die Spalten an, die es gemeinsam tun. Oder ergänzen Sie in " +
@@ -162,20 +159,6 @@ const texts: DesignerTexts = {
     cannotCreate:
       "Dieses Register lässt sich nicht anlegen. Benennen Sie seine Tabellen um, " +
       "lassen Sie Spalten aus, oder machen Sie weniger Spalten privat.",
-    sheetTooLarge: ({sheets, columns}) =>
-      `Die Tabelle ${sheets} ist mit ihren ${columns} Spalten zu groß. Eine Tabelle kann 128 ` +
-      "haben, davon 64 private, bei langen Namen weniger. Lassen Sie Spalten aus, oder machen " +
-      "Sie weniger Spalten privat.",
-    groupTooLarge: ({sheets, columns}) =>
-      `Die verknüpften Tabellen ${sheets} sind mit ihren ${columns} Spalten zu groß. Zwei ` +
-      "verknüpfte Tabellen können etwa 70 private Spalten haben, und jede weitere kostet 5. " +
-      "Geben Sie einer Spalte, die auf eine andere Tabelle verweist, den Typ Text, lassen Sie " +
-      "Spalten aus, oder machen Sie weniger Spalten privat.",
-    hasParts: (count) =>
-      `Wegen seiner Größe wird das Register in ${count} Teilen gespeichert. Wählen Sie die ` +
-      "Verweise zwischen den Tabellen jetzt: Ein späterer kann nur in denselben Teil führen.",
-    unfinished: "Einige Tabellen des Registers fehlen noch.",
-    finish: "Register fertigstellen",
     otherTables: "Andere Tabellen dieses Registers ändern",
     textLimits: {
       string: "Ein Text ist eine Zeile mit bis zu 300 Zeichen.",
@@ -187,10 +170,6 @@ const texts: DesignerTexts = {
     tooManySheets: ({limit}) =>
       `Ein Register dieses Netzwerks kann ${limit} Blätter einer Datei aufnehmen. Die übrigen ` +
       "werden ausgelassen.",
-    isFull: "Das Register ist voll.",
-    fullAdvice: "Mit dieser Änderung wäre es größer, als dieses Netzwerk erlaubt.",
-    whereToSwitch: "Unter „Register ändern“ kann ein Admin größere Register erlauben.",
-    largerRegisters: "Größere Register",
     error: (line, message, text) => `Zeile ${line} des Quelltexts, „${text}“: ${message}`,
     leave: "Ihr Entwurf ist nicht gespeichert. Seite verlassen?",
     comeBack:
@@ -232,9 +211,6 @@ const texts: DesignerTexts = {
     apply: "Änderung übernehmen",
     proposeChange: "Änderung vorschlagen",
     changed: "Das Register ist geändert.",
-    needsVersion3:
-      "Laufende Nummern, Formeln, Uhrzeiten, neue Tabellen und das Ändern eines Typs " +
-      "brauchen Protokollversion 3. Die Admins können das Netzwerk umstellen.",
     number: "Jedem Eintrag eine laufende Nummer geben",
     numberAdvice: "Sie ist der Schlüssel. Keine Spalte muss dann die Zeilen unterscheiden.",
     numberLabel: "Nr.",
@@ -243,7 +219,6 @@ const texts: DesignerTexts = {
       formula_hard: () => "wird zu Werten, weil ein Register das nicht berechnen kann.",
       formula_differs: ({row}) =>
         `wird zu Werten, weil Zeile ${row} ein anderes Ergebnis hat. „Berechnet“ ignoriert es.`,
-      formula_protocol: () => "wird zu Werten, weil Formeln Protokollversion 3 brauchen.",
       formula_inputs: ({inputs}) =>
         `wird zu Werten, weil diese Spalten Text sind oder weggelassen werden: ${inputs}.`,
       formula_derived: () => "wird bei jedem Lesen berechnet.",

@@ -9,12 +9,20 @@ const texts: InboxTexts = {
     ofFunction: "Eine Funktion hat einen bekannten Fehler",
     runUpgrade: "Ein Admin behebt ihn mit „jotchain contract upgrade“.",
   },
+  missingHistory: {
+    title: (tables) => `Für ${tables} wird kein Verlauf aufbewahrt`,
+    loss: "Ersetzte und gelöschte private Werte gehen nach einer Woche verloren.",
+    effect: "Mit einem Verlauf bleiben sie, bis jemand sie endgültig löscht.",
+    decide: "Entscheiden",
+    of: (table) => `Verlauf von ${table}`,
+    later: "Später entscheiden",
+    keep_history: "Frühere Werte aufbewahren",
+    decline_history: "Kein Verlauf nötig",
+  },
   upgrade: {
     title: (register) => `Das Register ${register} lässt sich aktualisieren`,
     advice: "Seine Vorlage hat eine neue Version. Ihre Einträge und Ergänzungen bleiben.",
     start: "Aktualisieren",
-    switchFirst:
-      "Die neue Version braucht die Protokollversion 4. Nach der Umstellung geht es hier weiter.",
     onlyNode: (tables) => `Nur der Server erhält die Rolle, die alles in ${tables} liest.`,
     otherNodes:
       "Geben Sie sie auch jedem weiteren Knoten, an dem gearbeitet wird, aber keiner Person.",

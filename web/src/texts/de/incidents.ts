@@ -9,7 +9,6 @@ const texts: IncidentTexts = {
     addContract: "Verzeichnis der Störungen anlegen",
     needsApproval:
       "Zuerst müssen die anderen Admins dem Verzeichnis zustimmen. Versuchen Sie es dann erneut.",
-    needsProtocol: "Das Verzeichnis der Störungen braucht die Protokollversion 3.",
     afterRestore: "Nach der Wiederherstellung",
     doubt: (from, to) => `Änderungen von ${from} bis ${to} können verloren sein.`,
     advice: "Fragen Sie nach, was in dieser Zeit getan wurde, und gehen Sie diese Liste durch.",

@@ -3,8 +3,11 @@ import type {MemberTexts} from "../en/members";
 
 const texts: MemberTexts = {
   protocolSwitch: {
-    offer: "Dieses Netzwerk erlaubt nur kleine Register.",
-    offerAdvice: "Die Admins können es auf Protokollversion 4 umstellen, die weit größere erlaubt.",
+    offer: "Dieses Netzwerk muss erst auf Protokollversion 4 umgestellt werden.",
+    offerAdvice:
+      "Bis dahin kann hier niemand Register entwerfen oder Vorlagen einrichten, und eine Person " +
+      "hat höchstens 16 Rollen. Alle Einträge lassen sich weiter ändern.",
+    nextStep: (command) => `Den nächsten Schritt macht ein Admin mit: ${command}`,
     prepare: "Umstellung vorbereiten",
     title: "Auf Protokollversion 4 umstellen",
     gains:

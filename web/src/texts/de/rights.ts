@@ -6,7 +6,6 @@ const texts: RightTexts = {
     introduction:
       "Wer was sehen und ändern darf. Die Rechte aller Rollen einer Person gelten zusammen.",
     noTables: "Es gibt noch kein Register, dessen Rechte sich hier festlegen lassen.",
-    needsVersion3: "Um hier Rechte zu ändern, braucht das Netzwerk die Protokollversion 3.",
     noSecret: "Rechte verbergen nur private Spalten.",
     noSecretAdvice:
       "Dazu gehören Schlüssel, Verweise, Einträge, die eine Liste auslässt, und diese Regeln.",

@@ -108,7 +108,6 @@ const texts: SharingTexts = {
     noneAdvice:
       "Dazu öffnet ein Admin die Tabelle und wählt Mehr, dann „Veröffentlichen“ oder „Formular für Außenstehende“.",
     showAll: "Alle Ansichten und Formulare",
-    needsVersion3: "Zum Veröffentlichen braucht das Netzwerk die Protokollversion 3.",
     mayKeepOn:
       "Danach zeigt dieser Dialog, was Außenstehende sehen werden, und Sie können es eingeschaltet lassen.",
     hasEnded: (name) =>

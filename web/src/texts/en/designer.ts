@@ -11,8 +11,6 @@ const texts = {
     purpose: "Make tables of a spreadsheet, and import its rows.",
     steps: ["File", "Design", "Approval", "Import"],
     onlyAdmins: "Only an admin can make or change a register",
-    needsVersion2:
-      "Registers need protocol version 2. The admins must switch the network to it first.",
     drop: "Drop a workbook here, or a CSV file",
     dropAdvice: "Each sheet becomes a table. One row should name its columns.",
     registerName: "Name of the register",
@@ -79,7 +77,6 @@ const texts = {
         : `“${type}” fits all cells but ${count}. The first is in row ${row}.`,
     columnTaken: (name: string): string => `Another column is called ${name}. Choose another name.`,
     countDecimals: (count: number): string => (count === 1 ? "1 decimal" : `${count} decimals`),
-    decimalsStay: "The number of decimals cannot be changed later.",
     noKey: "No column tells the rows apart.",
     noKeyAdvice:
       "Under “Adjust”, tick the columns that do so together. Or add a column to your file that " +
@@ -160,18 +157,6 @@ const texts = {
     cannotCreate:
       "This register cannot be made. Rename its tables, leave some columns out, or " +
       "make fewer private.",
-    sheetTooLarge: ({sheets, columns}: Values): string =>
-      `The table ${sheets} is too large with its ${columns} columns. A table can have 128, of ` +
-      "which 64 are private, or fewer with long names. Leave some out, or make fewer private.",
-    groupTooLarge: ({sheets, columns}: Values): string =>
-      `The linked tables ${sheets} are too large with their ${columns} columns. Two linked tables ` +
-      "can have about 70 private columns, and each further one costs 5. Give a column that " +
-      "refers to another table the type Text, leave some columns out, or make fewer private.",
-    hasParts: (count: number): string =>
-      `Because of its size, the register is saved in ${count} parts. Choose the references ` +
-      "between its tables now: a later one can only lead to a table of the same part.",
-    unfinished: "Some tables of the register are still missing.",
-    finish: "Finish the register",
     otherTables: "Change other tables of this register",
     textLimits: {
       string: "A text is one line of up to 300 characters.",
@@ -181,10 +166,6 @@ const texts = {
       "These tables are too large for one register. Leave out tables or columns under “Adjust”.",
     tooManySheets: ({limit}: Values): string =>
       `A register can take ${limit} sheets of a file. The others are left out.`,
-    isFull: "The register is full.",
-    fullAdvice: "With this change, it would be too large.",
-    whereToSwitch: "Under “Change the register”, an admin can allow larger registers.",
-    largerRegisters: "Larger registers",
     error: (line: number, message: string, text: string): string =>
       `Line ${line} of the source, “${text}”: ${message}`,
     leave: "Your design is not saved. Leave this page?",
@@ -224,9 +205,6 @@ const texts = {
     apply: "Apply the change",
     proposeChange: "Propose the change",
     changed: "The register is changed.",
-    needsVersion3:
-      "Running numbers, formulas, times of day, new tables and changes of a type " +
-      "need protocol version 3. The admins can switch the network to it.",
     number: "Give each record a running number",
     numberAdvice: "It is the key, so no column has to tell the rows apart.",
     numberLabel: "No.",
@@ -235,7 +213,6 @@ const texts = {
       formula_hard: () => "becomes values, because a register cannot compute it.",
       formula_differs: ({row}: Values) =>
         `becomes values, because row ${row} has another result. “Computed” would ignore it.`,
-      formula_protocol: () => "becomes values, because formulas need protocol version 3.",
       formula_inputs: ({inputs}: Values) =>
         `becomes values, because these columns are texts or are left out: ${inputs}.`,
       formula_derived: () => "is computed whenever it is read.",

@@ -10,11 +10,20 @@ const texts = {
     ofFunction: "A function has a known fault",
     runUpgrade: "An admin corrects it with “jotchain contract upgrade”.",
   },
+  missingHistory: {
+    title: (tables: string): string => `No history is kept for ${tables}`,
+    loss: "Replaced and deleted private values are lost after a week.",
+    effect: "With a history, they stay until somebody erases them.",
+    decide: "Decide",
+    of: (table: string): string => `History of ${table}`,
+    later: "Decide later",
+    keep_history: "Keep earlier values",
+    decline_history: "It needs none",
+  },
   upgrade: {
     title: (register: string): string => `The register ${register} can be upgraded`,
     advice: "Its template has a new version. Your records stay, and so does what you have added.",
     start: "Upgrade",
-    switchFirst: "The new version needs protocol version 4. This page continues after the switch.",
     onlyNode: (tables: string): string =>
       `Only the server gets the role that reads all of ${tables}.`,
     otherNodes: "Give it also to each other node at which people work, but to no person.",

@@ -9,7 +9,6 @@ const texts = {
     addFailure: "Record a failure",
     addContract: "Add the record of incidents",
     needsApproval: "The other admins must first approve the record of incidents. Then try again.",
-    needsProtocol: "The record of incidents needs protocol version 3.",
     afterRestore: "After the restore",
     doubt: (from: string, to: string): string => `Changes from ${from} to ${to} may be lost.`,
     advice: "Ask the staff what they did in that time, and go through this list.",

@@ -4,8 +4,11 @@ import en from "../en";
 
 const texts = {
   protocolSwitch: {
-    offer: "This network allows only small registers.",
-    offerAdvice: "The admins can switch it to protocol version 4, which allows much larger ones.",
+    offer: "This network must first switch to protocol version 4.",
+    offerAdvice:
+      "Until then, nobody can design registers or set up templates here, and a person has at " +
+      "most 16 roles. All records stay writable.",
+    nextStep: (command: string): string => `An admin takes the next step with: ${command}`,
     prepare: "Prepare the switch",
     title: "Switch to protocol version 4",
     gains:

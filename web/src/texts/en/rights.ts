@@ -6,7 +6,6 @@ const texts = {
   rights: {
     introduction: "Who may see and change what. The rights of a person’s roles add up.",
     noTables: "There is no register yet whose rights can be set here.",
-    needsVersion3: "Changing rights here needs protocol version 3.",
     noSecret: "Rights hide only private columns.",
     noSecretAdvice:
       "That includes keys, references, the records that a list leaves out, and these rules.",

@@ -102,7 +102,6 @@ const texts = {
     none: "Nothing is published.",
     noneAdvice: "An admin opens a table and chooses More, and “Publish” or “Form for outsiders”.",
     showAll: "All views and forms",
-    needsVersion3: "Publishing needs protocol version 3.",
     mayKeepOn: "Next, this dialog shows what strangers will see, and you can keep it on.",
     hasEnded: (name: string): string =>
       `The change has switched “${name}” off. Look at it, and keep it on if it is right.`,
