@@ -189,7 +189,9 @@ test.describe(() => {
     await test.step("two admins decide the switch", async () => {
       await node.cli("roles", "Ivo Petrov", "--give", "admin,miner");
       await click(main, "Prepare the switch");
-      await expect(dialog).toContainText(/permanent.*0\.7\.0.*these run: Ivo Petrov/);
+      await expect(dialog).toContainText(
+        /permanent.*Upgrade all nodes first.*these run: Ivo Petrov/,
+      );
       await takePicture(office, "switch_dialog");
       await dialog.getByRole("button", {name: /^Propose/}).click();
       await expect(dialog).toContainText("The switch to protocol version 4 is proposed.");
