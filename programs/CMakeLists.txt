@@ -13,7 +13,7 @@ set(contracts ${PROJECT_SOURCE_DIR}/contracts)
 file(GLOB contract_sources CONFIGURE_DEPENDS ${contracts}/*.jot)
 jot_compile_contracts(contracts ${contract_sources})
 # A correction of a contract must change neither the test vectors nor the chain that a seed of the simulator gives.
-jot_compile_contracts(fixed_contracts ${contracts}/university/campus_version_2.jot ${contracts}/nfts.jot
+jot_compile_contracts(fixed_contracts ${PROJECT_SOURCE_DIR}/tests/contracts/campus_version_2.jot ${contracts}/nfts.jot
     ${PROJECT_SOURCE_DIR}/tests/contracts/proposals_version_1.jot)
 
 # The commit has a file of its own, so that a new one only links the program again.

@@ -16,6 +16,7 @@ jot_check(actions_listed ${python} ${root}/tests/modules/actions_listed.py ${roo
 jot_check(grammar_keywords ${python} -B ${root}/tests/modules/grammar_keywords.py)
 jot_check(translations ${python} -B ${root}/tests/modules/translations.py)
 jot_check(document_links ${python} -B ${root}/tests/modules/document_links.py)
+jot_check(release_numbers ${python} -B ${root}/tests/modules/release_numbers.py)
 if(JOT_JOIN_MODULES)  # `scripts/test --changed` needs such a build, in which the unit tests name their files
     jot_check(test_selection env JOT_BUILD=${CMAKE_BINARY_DIR} ${python} -B -m pytest --noconftest
         ${root}/tests/modules/test_selection_test.py)

@@ -79,7 +79,7 @@ def _verify(options: argparse.Namespace) -> None:
 
 def _parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(
-        description="Carries a network of format 0, which jotchain 0.1.0 wrote, into a new one. See UPGRADING.md.")
+        description="Carries a network of format 0, which jotchain 0.1.0 wrote, into a new one. See OLDER_NETWORKS.md.")
     commands = parser.add_subparsers(required=True, metavar="COMMAND")
     create = commands.add_parser("create", help="create a network with the records and contracts of the old one")
     create.add_argument("old", type=Path, help="data directory of a stopped node; it is only read")

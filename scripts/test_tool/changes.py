@@ -26,7 +26,7 @@ TESTS_BY_PATH = {
     r"web/.*(?<![.]md)": "web_test translations page_bundle page_shows",
     r"clients/js/.*(?<![.]md)": "client_js client_js_vectors client_js_types web_test",
     r"clients/python/.*(?<![.]md)": "client_python client_python_vectors",
-    r".*[.]md": "document_links reference_pages",
+    r".*[.]md": "document_links reference_pages release_numbers",
 }
 RECENT_COMMITS = 30  # One push has several commits, and CI runs only for the last one.
 EDITED_TESTS_MAX = 8  # for the commits before the last one, so that CI keeps its time

@@ -11,7 +11,7 @@ from releases.format0 import OLD
 from harness import ENV, FOLDER, JOTCHAIN, Node, jotchain
 from homes import hash_home
 
-ADVICE = '"Networks of format 0" in UPGRADING.md'
+ADVICE = '"Networks of format 0" in OLDER_NETWORKS.md'
 node = Node("old/ordinary")
 
 

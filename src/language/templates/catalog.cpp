@@ -116,6 +116,12 @@ const BuiltIn* find_built_in(std::string_view name) {
     return found == list_built_in().end() ? nullptr : &*found;
 }
 
+std::string make_campus_version_2() {
+    const auto& files = built_in_files();
+    return apply_patch(files.at("campus.jot"), files.at("university/campus_version_2.diff"))
+        .value();
+}
+
 const Word& find_word(std::string_view name) {
     static const Word kUnknown;
     const auto found = template_catalog().words.find(name);

@@ -73,6 +73,9 @@ struct BuiltIn {
 const std::vector<BuiltIn>& list_built_in();
 /// Returns null if there is none with this name.
 const BuiltIn* find_built_in(std::string_view name);
+/// Returns the source of contracts/campus.jot that networks of the university got before its
+/// present one.
+std::string make_campus_version_2();
 
 /// What the name of an argument means, for sources that cannot declare types and labels.
 struct Word {

@@ -47,6 +47,7 @@ TEST(Patch, of_each_upgrade_gives_a_released_source) {
                    "contracts/README.md says.";
         }
     EXPECT_GE(count, 2);
+    EXPECT_TRUE(released.contains(make_campus_version_2()));
 }
 
 }  // namespace

@@ -67,7 +67,7 @@ void refuse_format_0(const std::string& folder) {
             ". This program cannot run it. Nothing was changed. Keep the directory: one admin "
             "carries its records into a new network with `jotchain-migrate create`, and the other "
             "members join that network with a copy of their wallet file in a new directory "
-            "(--home). See \"Networks of format 0\" in UPGRADING.md."};
+            "(--home). See \"Networks of format 0\" in OLDER_NETWORKS.md."};
     }
 }
 
@@ -79,7 +79,7 @@ std::string explain_format_0_file(const std::string& name, std::string_view text
     if (!is_proof && !is_format_0_block(*payload)) return {};
     return name + (is_proof ? " is a proof of " : " contains blocks of ") + kFormat +
            ". This program cannot check it. Keep the file, and check it with `jotchain-migrate "
-           "verify`. See \"Networks of format 0\" in UPGRADING.md.";
+           "verify`. See \"Networks of format 0\" in OLDER_NETWORKS.md.";
 }
 
 }  // namespace store

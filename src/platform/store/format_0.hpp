@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Recognises what release 0.1.0 has written.  Its blocks follow other consensus rules, so this
-// program would take them for damaged.  docs/UPGRADING.md describes the migration.
+// program would take them for damaged.  docs/OLDER_NETWORKS.md describes the migration.
 #pragma once
 #include <string>
 #include <string_view>

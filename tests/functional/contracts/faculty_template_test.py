@@ -110,7 +110,7 @@ def test_a_university_moves_to_a_faculty_as_the_manual_says(node: Node) -> None:
            *({"action": "enrol_student", "course": "C/1", "student": key} for key in ("007", "008")),
            {"action": "issue_grade", "course": "C/1", "student": "007", "grade": "1.3"})
     new = start_faculty()
-    run_shell(find_commands("UPGRADING.md", "From university to faculty")
+    run_shell(find_commands("OLDER_NETWORKS.md", "From university to faculty")
               .replace("--home old", f"--home {node.home}").replace("--home new", f"--home {new.home}"))
     assert new.cli("export", "students", "--columns", "id,name,born,credits,average").splitlines()[1:] == [
         "007,Zoë,2004-05-17,5,1.30", "008,Max,,0,"]

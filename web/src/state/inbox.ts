@@ -9,7 +9,12 @@ import {formatNumber, labelOfView} from "../texts/format";
 import {contracts} from "./descriptions";
 import {describeError} from "./errors";
 import {keepRunning, notify} from "./events";
-import {listCorrectionTasks, listFunctionTasks, listHistoryTasks, listUpgradeTasks} from "./known_faults";
+import {
+  listCorrectionTasks,
+  listFunctionTasks,
+  listHistoryTasks,
+  listUpgradeTasks,
+} from "./known_faults";
 import {readableCollections, status} from "./network";
 import {linkTo} from "./router";
 import {client, walletId} from "./session";

@@ -14,6 +14,7 @@
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/contracts/function_registration.hpp"
+#include "client/contracts/needed_switch.hpp"
 #include "client/errors.hpp"
 #include "client/lists/collections.hpp"
 #include "client/node.hpp"
@@ -27,7 +28,6 @@
 #include "programs/jotchain/commands/development/enrolment_counts.hpp"
 #include "programs/jotchain/commands/development/register_functions.hpp"
 #include "templates/adaptations.hpp"
-#include "templates/built_in_files.hpp"
 #include "templates/catalog.hpp"
 
 namespace programs {
@@ -42,8 +42,7 @@ constexpr std::ptrdiff_t kCountsPerTransaction = 32;
 /// A replacement needs a higher version, so version 1 is always ours.  Version 2 can be an admin's.
 bool is_released(const Json& function, std::int64_t version) {
     if (version == 1) return true;
-    static const auto kCampus =
-        lang::compile(templates::built_in_files().at("university/campus_version_2.jot")).value();
+    static const auto kCampus = lang::compile(templates::make_campus_version_2()).value();
     return std::ranges::any_of(kCampus.actions, [&](const lang::CompiledAction& action) {
         return is_same_program(lang::payload(action, {}), function);
     });
@@ -70,7 +69,7 @@ std::vector<Json> find_newer(const Node& node, const std::vector<Json>& contract
             newer.push_back(bundled);
         } else {
             print_error("note: The network keeps its own version of " + name +
-                        ". Compare it with \"Built-in contracts\" in UPGRADING.md.");
+                        ". Compare it with \"Built-in contracts\" in OLDER_NETWORKS.md.");
         }
     }
     return is_used ? newer : std::vector<Json>{};
@@ -78,18 +77,13 @@ std::vector<Json> find_newer(const Node& node, const std::vector<Json>& contract
 
 void upgrade_register(const cli::CommonOptions& common, const std::string& name) {
     const auto& node = common.node();
-    const int generation = request_generation(node);
-    if (generation < 5)
-        throw RefusedError{"The new version of the template " + name +
-                           " needs protocol version 4. Upgrade all nodes, and switch with "
-                           "`jotchain network params --protocol-version 4`. If you have done "
-                           "that, wait until `jotchain status` shows version 4."};
+    require_switched(node);
     const design::Edit edit{{}, design::UpgradeTemplate{}};
     const auto text =
         design::edit_source(text_of(node.get("/v1/contracts/" + name), "source"), {&edit, 1});
-    register_next_version(common, {name + ".jot", text, lang::compile(text, generation).value()});
+    register_next_version(common, {name + ".jot", text, lang::compile(text).value()});
     print_error("note: If the register has new tables, no node can read their private values until "
-                "it has their roles. UPGRADING.md has this and the other next steps.");
+                "it has their roles. OLDER_NETWORKS.md has this and the other next steps.");
 }
 
 /// Returns false if the network has no register whose template can be upgraded.

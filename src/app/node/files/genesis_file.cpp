@@ -23,7 +23,7 @@ GenesisBlocks read_genesis_file(const std::string& name, const std::string& text
     if (store::begins_with_format_0_block(text))
         throw StartupError{"This network has format 0, which this program cannot run. Ask its "
                            "admins to migrate it, and join the new network. See \"Networks of "
-                           "format 0\" in UPGRADING.md."};
+                           "format 0\" in OLDER_NETWORKS.md."};
     ledger::ValidationCache cache;
     const auto verified = chain::verify_file(text, now, cache);
     if (!verified && verified.fault() == base::Fault::time_in_future)

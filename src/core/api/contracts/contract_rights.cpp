@@ -194,11 +194,11 @@ std::vector<Notice> list_rights_notices(const ledger::State& state) {
         if (contract->is_retired) continue;
         if (const auto faults = describe_registered_faults(*contract, state); !faults.empty())
             notices.emplace_back(faults + " An admin corrects them with a higher version: see "
-                                          "\"Correcting rights\" in UPGRADING.md.",
+                                          "\"Correcting rights\" in OLDER_NETWORKS.md.",
                                  contract->name);
         if (const auto faults = describe_inherited_faults(*contract, state); !faults.empty())
             notices.emplace_back(faults + " An admin corrects them under \"Change the register\": "
-                                          "see \"Built-in contracts\" in UPGRADING.md.",
+                                          "see \"Built-in contracts\" in OLDER_NETWORKS.md.",
                                  contract->name);
     }
     const auto organisations = ledger::organisation_ids(state);
