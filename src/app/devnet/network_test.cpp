@@ -15,6 +15,7 @@ using testing::ElementsAre;
 DevNetworkOptions with_wallets(std::vector<std::string> wallets) {
     DevNetworkOptions options;
     options.wallets = std::move(wallets);
+    options.template_name = "none";
     return options;
 }
 

@@ -190,8 +190,7 @@ struct Management {
         if (chosen == nullptr && !givable.empty())
             return std::unexpected{fmt::format(
                 "Name the roles that the program needs, with --role or in `roles`. The "
-                "organisation "
-                "{} can give [{}]. A role reads_TABLE reads the private values of that table.",
+                "organisation {} can give [{}]. A role reads_TABLE reads the private values of that table.",
                 managed, fmt::join(givable, ", "))};
         const auto listed = loose::list_texts(body, "roles");
         if (chosen != nullptr && *chosen != Json(strings_to_json(listed)))

@@ -151,8 +151,9 @@ TEST_F(ServiceAccounts, bad_input_is_explained_and_saves_nothing) {
              {R"({"name":" "})", "`name`"},
              {R"({"name":3})", "`name`"},
              {R"({"name":"a\nb"})", "`name`"},
-             {R"({"name":")" + std::string(59, 'a') + "\"}", "1 to 58"},
-             {R"({"name":"SHOP"})", "another name"},
+             {R"({"roles":[],"name":")" + std::string(59, 'a') + "\"}", "1 to 58"},
+             {R"({"name":"SHOP","roles":[]})", "another name"},
+             {R"({"name":"A"})", "can give [clerk, officer, reads_people]"},
              {R"({"name":"A","roles":"clerk"})", "`roles`"},
              {R"({"name":"A","roles":["admin"]})", "cannot be an admin"},
              {R"({"name":"A","roles":["clerc"]})", "[clerk, officer, reads_people]"},
@@ -167,7 +168,7 @@ TEST_F(ServiceAccounts, bad_input_is_explained_and_saves_nothing) {
 }
 
 TEST(ServiceAccountsOfANodeWithoutOrganisation, need_an_admin_who_is_a_manager) {
-    const std::string body = R"({"name":"Shop"})";
+    const std::string body = R"({"name":"Shop","roles":["clerk"]})";
     const test_node::TestNode node{
         {.users = {{"alice", {"clerk"}}}, .organisations = {{"club", {"alice"}}}}};
     EXPECT_THAT(refusal_of(node.user("founder"), kAccountsPath, body),

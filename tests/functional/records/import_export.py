@@ -79,6 +79,6 @@ Sheet(node.home, "erasures", "erase_student").write("student", "S001").expect(co
 for collection, action, count in (("students", "register_student", 73), ("courses", "add_course", 2),
                                   ("enrolments", "enrol_student", 67), ("grades", "issue_grade", 1)):
     exported = Sheet(node.home, f"exported_{collection}", action).write("an older file that others can read")
-    node.cli("export", collection, "-o", exported.file)
+    node.cli("export", collection, "-o", exported.file, "--force")
     assert is_private(exported.file)
     exported.expect("--dry-run", unchanged=count)
