@@ -3,7 +3,6 @@
 import os
 import sys
 from collections.abc import Callable
-from pathlib import Path
 
 from .run import Run
 from .tiers import SHARE_LABELS, configure_release, run_fuzz_tests, select

@@ -311,7 +311,7 @@ admin.fill("Token of the manager", WEN.sign_token("wallet+jwt", claims))
 admin.check_accessibility("organisation_return")
 admin.click("Propose it")
 find_change()
-assert "Take back the organisation alpha" in beta_node.cli("changes")
+assert "Take back the organisation alpha" in beta_node.cli("proposals")
 
 admin.go("#settings")
 admin.click("Deutsch")

@@ -55,7 +55,7 @@ node.kill(signal.SIGTERM)
 node.start("--alone", "--api-rate", 0)
 assert {change: read_warnings(change) for change in expected} == expected
 
-listed = {one["id"]: len(one["warnings"]) for one in json.loads(node.cli("changes", "--json"))}
+listed = {one["id"]: len(one["warnings"]) for one in json.loads(node.cli("proposals", "--json"))}
 assert listed == {change: len(warnings) for change, warnings in expected.items()}, listed
 
 browser = Browser()
@@ -86,7 +86,7 @@ IVO.submit(node, {"action": "approve_change", "change": protocol})
 replace_key(IVO, IVO_LATER)
 assert read_warnings(protocol) == [("unsupported_protocol", None), ("ended_approval", IVO.id)]
 assert "supports only protocol version 4" in node.cli("approve", protocol, code=1)
-change, = json.loads(node.cli("changes", "--json"))
+change, = json.loads(node.cli("proposals", "--json"))
 assert (change["approvals"], change["approved_by"]) == (1, [WEN.id]), change
 
 page = Page(browser, node, f"#approvals/{protocol}")

@@ -2,6 +2,7 @@
 office continue, and it can be changed.  released_buttons.spec.js continues the run of its button."""
 import json
 import pathlib
+import time
 
 from harness import jotchain, wait_until_idle
 from releases.fixtures import Recorded, make_fixture
@@ -42,7 +43,9 @@ def test_the_numbers_continue_in_a_changed_register(recorded: Recorded) -> None:
     assert ask(node, ("state", "invoices", count + 1))["invoice_2"] == f"INV-{1160 + count - 1}"
     assert "already used" in node.cli("submit", "create_invoice", "invoice_2=INV-1001", code=1)
     node.cli("submit", "--final", "create_permit", "client=1")
-    assert [ask(node, ("state", "permits", key))["serial"] for key in (80, 81)] == ["P-2026-080", "P-2027-001"]
+    began, year = (time.gmtime(facts["time"] - days * 86_400).tm_year for days in (8, 0))  # of the recording
+    assert [ask(node, ("state", "permits", key))["serial"] for key in (80, 81)] == [
+        f"P-{began}-080", f"P-{year}-{81 if year == began else 1:03}"]
 
     wait_until_idle([node])
     node.cli("statement", "clients", "invoices", "--out", "next.zip")

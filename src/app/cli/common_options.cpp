@@ -26,8 +26,8 @@ std::string find_node_url(const CommonOptions& common) {
     if (const char* set = std::getenv("JOTCHAIN_NODE"); set != nullptr && *set != '\0') return set;
     if (!std::filesystem::exists(common.home))
         throw UsageError{"The data directory " + common.home +
-                         " does not exist. Choose another one with --home, or pass the address of "
-                         "a node with --node." +
+                         " does not exist. Choose another one with --home, pass the address of "
+                         "a node with --node, or begin with `jotchain setup`." +
                          (std::filesystem::is_symlink(store::kServiceHome)
                               ? " The service has " + std::string{store::kServiceHome} + '.'
                               : "")};

@@ -51,7 +51,8 @@ bool write_new_file(const std::string& path, std::string_view text, unsigned mod
     const auto folder = target.has_parent_path() ? target.parent_path() : ".";
     const std::string temporary =
         folder / ('.' + target.filename().string() + '.' + base::hex(random_bytes(8)));
-    File file{temporary, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW, mode};
+    auto file = File::try_open(temporary, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW, mode);
+    if (!file.is_open()) throw_errno(path + " cannot be written");
     try {
         write_all(file, text);
         if (!file.sync()) throw_errno(path);

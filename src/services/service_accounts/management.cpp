@@ -188,10 +188,11 @@ struct Management {
         const auto givable = list_givable_roles(organisation, state);
         const Json* chosen = body.find("roles");
         if (chosen == nullptr && !givable.empty())
-            return std::unexpected{fmt::format(
-                "Name the roles that the program needs, with --role or in `roles`. The "
-                "organisation {} can give [{}]. A role reads_TABLE reads the private values of that table.",
-                managed, fmt::join(givable, ", "))};
+            return std::unexpected{
+                fmt::format("Name the roles that the program needs, with --role or in `roles`. The "
+                            "organisation {} can give [{}]. A role reads_TABLE reads the private "
+                            "values of that table.",
+                            managed, fmt::join(givable, ", "))};
         const auto listed = loose::list_texts(body, "roles");
         if (chosen != nullptr && *chosen != Json(strings_to_json(listed)))
             return std::unexpected{"`roles` must be a list of names."};

@@ -92,7 +92,7 @@ expect(always)
 assert [ask(path) for path in (transaction, unknown, f"/v1/proofs/{added['id']}")] == ["not_indexed"] * 3
 assert ask(f"/v1/private/students/S001?at={height}") == "state_not_kept"
 assert "before you submit its actions again" in node.cli("resubmit", added["id"], code=1)
-assert "reads_grades" in node.cli("changes", open_change)
+assert "reads_grades" in node.cli("proposals", open_change)
 pin = "{height}.{id}".format(**node.get("/v1/chain")["final"])
 node.cli("proof", "renew", proof, "--pin", pin, "-o", FOLDER / "new.proof")
 assert node.cli("verify", FOLDER / "new.proof", "--pin", pin).startswith("VERIFIED")

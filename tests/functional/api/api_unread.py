@@ -23,7 +23,8 @@ def memory():
 
 
 def submit(number):
-    function = template | {"name": f"large{number}", "params": template["params"] | {"description": "d" * 30_000}}
+    function = template | {"name": f"large{number}", "version": 1,
+                           "params": template["params"] | {"description": "d" * 30_000}}
     actions = [{"action": "register_function", "token": signer.sign("function+jwt", function)}]
     now = int(time.time())
     token = signer.sign("transaction+jwt", {"aud": node.network, "seq": first + number, "iat": now,

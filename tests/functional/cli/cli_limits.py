@@ -25,13 +25,14 @@ for command, limit, code in (
         ('node --config "$1"', "1 MiB", 2), ('node --tls-cert "$1" --tls-key "$1"', "1 MiB", 1),
         ('contract run "$2" generate_nft --state "$1"', "32 MiB", 1), ('submit "$1"', "4 MiB", 1),
         ('verify "$1"', "64 MiB", 1), ('proof renew "$1" --pin 1.0', "64 MiB", 1), ('join "$1"', "4 MiB", 1),
-        ('admit "$1"', "1 MiB", 1), ('oisc run "$1"', "64 MiB", 1), ('wallet import "$1"', "64 KiB", 3)):
+        ('admit "$1"', "1 MiB", 1), ('oisc run "$1"', "64 MiB", 1),
+        ('wallet import --no-recovery-sheet "$1"', "64 KiB", 3)):
     said = refuse(command, HUGE, code)
     assert "it has 3 GiB" in said and f" is {limit}." in said, (command, said)
     assert f" is {limit}." in refuse(command, "/dev/zero", code), command
 assert "stdin is too large" in refuse("submit -", "", 1, before="yes |")
-assert " is 1 KiB." in refuse('wallet new --passphrase-file "$1"', "/dev/zero", 3)
-assert " is 1 KiB." in refuse("wallet new --passphrase-file /dev/stdin", "", 3, before="yes '' |")
+assert " is 1 KiB." in refuse('wallet new --no-recovery-sheet --passphrase-file "$1"', "/dev/zero", 3)
+assert " is 1 KiB." in refuse("wallet new --no-recovery-sheet --passphrase-file /dev/stdin", "", 3, before="yes '' |")
 assert " is 8 KiB." in refuse('join "$1"', " magnet:?dn=" + "a" * 100_000, 1)
 
 # What begins like a file of blocks may be far larger, but none of its lines.

@@ -106,7 +106,7 @@ for WrongServer.answer in ((200, "{}"), (200, "[]"), (200, "not JSON"), (200, '{
                            (200, '{"now":1,"lost":{"count":"1"},"witnesses":[1],"advice":{}}'),
                            (422, '{"detail":"x","failure":{}}')):
     for command in ("status", "chain", "network show", "network link", "network trust", "network params",
-                    "wallet list", "resubmit", "changes", "block", "block export 0 1", "history students S001",
+                    "wallet list", "resubmit", "proposals", "block", "block export 0 1", "history students S001",
                     "actions", "state students"):
         output = founder.cli(*command.split(), "--node", url, code=1)
         assert output.startswith("error: The answer of the node is not valid: "), (command, output)

@@ -67,6 +67,6 @@ without_arguments = run()  # shows the first steps
 assert without_arguments.returncode == 2 and "jotchain wallet new" in without_arguments.stderr, without_arguments
 version = run("--version")
 assert re.fullmatch(r"\d+\.\d+\.\d+\ncommit +([0-9a-f]{12}( with uncommitted changes)?|unknown)\n"
-                    r"protocol versions +1, 2, 3, 4\ndata formats +1, 2 .*\nbackup formats +1, 2, 3, 4, 5, 6\n"
+                    r"protocol versions +1, 2, 3, 4\ndata formats +1, 2 .*\nbackup formats +1, 2, 3, 4, 5, 6, 7\n"
                     r"libtorrent +2\.\d+\.\d+ \((built in|of the system)\)\n", version.stdout), version
 assert "as far as the base file" in " ".join(run("proof", "--help").stdout.split())

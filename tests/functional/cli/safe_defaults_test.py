@@ -67,6 +67,8 @@ def test_the_recovery_code_goes_only_to_a_terminal_or_to_its_file(founder: Node)
                     ("wallet", "passwd", "--generate-passphrase", "generated", "--home", founder.home)):
         refused = run_in_script(*command)
         assert refused.returncode == 2 and "--recovery-sheet FILE, or --no-recovery-sheet" in refused.stderr, refused
+    refused = run_in_script("wallet", "new", "--home", "new", "--recovery-sheet", "missing/sheet")
+    assert "missing/sheet cannot be written" in refused.stderr, refused
     assert not pathlib.Path("new/wallet.jwe").exists() and (founder.home / "wallet.jwe").read_text() == wallet
 
     made = run_in_script("wallet", "new", "--home", "new", "--recovery-sheet", "sheet")
@@ -95,6 +97,15 @@ def test_an_export_replaces_only_an_earlier_one(usual_register: Node, name: str)
         assert file.read_bytes() == own
     node.cli("export", "payments", "-o", file, "--force")
     assert file.read_bytes() != own
+
+
+@pytest.mark.parametrize("name", ["wallet.jwe", "jotchain.toml", "reads/members.csv"])
+def test_no_export_becomes_a_file_of_the_node(usual_register: Node, name: str) -> None:
+    node, wallet = usual_register, (usual_register.home / "wallet.jwe").read_bytes()
+    for options in [], ["--force"]:
+        assert "of the data directory" in node.cli("export", "members", "-o", node.home / name, *options, code=2)
+    assert (node.home / "wallet.jwe").read_bytes() == wallet
+    node.cli("export", "members", "-o", node.home / "members.csv")
 
 
 def test_other_commands_replace_only_their_own_files(usual_register: Node) -> None:

@@ -41,15 +41,15 @@ def wallet(node):
 
 
 # A change of parameters waits for a second admin, who sees what it changes.
-assert carol.cli("changes") == "No change is waiting for approval."
+assert carol.cli("proposals") == "No change is waiting for approval."
 change = propose(alice, "network", "params", "--set", "interval_seconds=2", "--set", "miner_spacing=3")
 assert "next" not in alice.get("/v1/state/params")
-listed = carol.cli("changes")
+listed = carol.cli("proposals")
 for words in (f"Change {change}", "Change interval_seconds from 1 to 2, 124 s and at least 64 blocks after the approval.",
               "Change miner_spacing from 1 to 3,", "Proposed by alice on ", "Approved by: alice.",
               "1 of 3 admins has approved; 2 must.", "It expires on "):
     assert words in listed, (words, listed)
-document, = json.loads(bob.cli("changes", change[:6], "--json"))
+document, = json.loads(bob.cli("proposals", change[:6], "--json"))
 assert (document["id"], document["approvals"], document["needed"]) == (change, 1, 2), document
 assert document["approved_by"] == [alice.id] and document["proposer"] == alice.id, document
 assert "rule 5.21 approved_before" in alice.cli("approve", change, code=1)
@@ -87,9 +87,9 @@ change = propose(carol, "reinstate", "dave")
 wait_for_same_head(admins)
 assert "1 change waits for your decision as an admin" in alice.cli("status", code=1)
 # An admin who does not agree shows that they are still there, so that the proposer cannot act alone later.
-assert "carol can apply it alone" in alice.cli("changes")
-alice.cli("changes", "--acknowledge")
-listed = alice.cli("changes")
+assert "carol can apply it alone" in alice.cli("proposals")
+alice.cli("proposals", "--acknowledge")
+listed = alice.cli("proposals")
 assert "alone" not in listed and "alice has been active since, but has not approved it." in listed, listed
 status = alice.status()
 assert status["open_changes"] == 1 and "your decision" not in str(status["advice"]), status
@@ -115,7 +115,7 @@ edits = [{"action": "set_roles", "wallet": dave.id, "give": give, "take": take}
          for give, take in ((["admin", "miner"], []), ([], ["witness"]))]
 edits.append({"action": "set_params", "after": 64, "changes": {"finality_timeout_blocks": 100}})
 change = propose(alice, "submit", json.dumps(edits))
-listed = bob.cli("changes")
+listed = bob.cli("proposals")
 for words in ("from miner to admin,miner: give admin,miner, take none.", "from admin,miner to admin,miner: give none",
               "Its node must continue to vote", "will need a new pin"):
     assert words in listed, (words, listed)
@@ -130,7 +130,7 @@ wait_for_same_head(admins)
 alice.cli("roles", "dave", "--give", ",".join(f"role_{i}" for i in range(319)), "--new-role")
 wait_for_same_head(admins)
 assert "bad_role" in bob.cli("approve", proposed["id"], code=1)
-assert len(json.loads(bob.cli("changes", "--json"))) == 1
+assert len(json.loads(bob.cli("proposals", "--json"))) == 1
 
 # Other admins can approve only actions of the protocol.
 mixed = json.dumps([{"action": "retire_function", "name": "register_student"}, json.loads(student(1))])
@@ -144,7 +144,7 @@ action write_note(text: string(1..9)) { notes[text] = 1; }
 action erase_note(text: string(1..9)) { notes[text] = 0; }
 """)
 change = propose(alice, "contract", "register", contract)
-listed = bob.cli("changes", change, "--source")
+listed = bob.cli("proposals", change, "--source")
 assert "Register the function write_note version 1." in listed, listed
 assert "Register the function erase_note version 1." in listed, listed
 assert listed.count("collection notes: int;") == 1, listed

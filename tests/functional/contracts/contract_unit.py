@@ -32,7 +32,7 @@ proposed = node.cli("contract", "register", source)
 assert "The action count_18 is new. It is for every wallet, and uses counts." in proposed, proposed
 assert "proposed already" in node.cli("contract", "register", source) and versions() == {}
 assert only_change()["contracts"][0]["verified"] and "contract_" not in str(only_change()["warnings"])
-assert source.read_text().strip() in node.cli("changes", "--source")
+assert source.read_text().strip() in node.cli("proposals", "--source")
 approve()
 FIRST = {f"count_{n}": 1 for n in range(19)}
 assert versions() == FIRST and node.get("/v1/contracts/counters")["source"] == source.read_text()
@@ -85,7 +85,7 @@ assert node.records("counts") == {"a": {"version": 1}}
 
 # Changes of organisations are described too.
 node.cli("organisation", "create", "alpha", "--name", "Alpha", "--role", "teacher")
-assert 'with the name "Alpha". Its manager is the registered wallet founder' in node.cli("changes")
+assert 'with the name "Alpha". Its manager is the registered wallet founder' in node.cli("proposals")
 approve()
 token = Wallet("carol")
 (FOLDER / "token").write_text(token.sign_token("wallet+jwt", claims_of(

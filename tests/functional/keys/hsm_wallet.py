@@ -56,7 +56,7 @@ assert "not the key of this wallet" in other.cli("wallet", "show", "--wallet", "
 
 # A node in the background mines with the HSM.  While it replaces its key, it votes with two keys of the token.
 office.create_network("hsm", "--interval", 1).start("--alone")
-office.cli("wallet", "set-key", other.home / "wallet.jwe", "--install")
+office.cli("wallet", "set-key", other.home / "wallet.jwe", "--install", "--no-recovery-sheet")
 assert (office.home / "previous.jwe").exists()
 office.cli("node", "--mine", "--alone", "--detach", "--port", "-1")
 atexit.register(office.cli, "stop")

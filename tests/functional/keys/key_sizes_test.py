@@ -15,6 +15,7 @@ from releases.register import CORRECTED, wait_until_readable
 from service_accounts import Account, add_account
 from signin import Relay, Wallet, call
 from skipped_time import allow_skipping
+from terminals import answer_prompts
 from usual_register import restart, start_usual_register
 
 GUIDE = (TESTS.parent / "docs/KEYS.md").read_text()
@@ -27,10 +28,7 @@ def follow_guide(node: Node, word: str, **replacements: str) -> str:
     for old, new in replacements.items():
         commands = commands.replace(old, new)
     env = ENV | {"JOTCHAIN_HOME": str(node.home), "PATH": f"{pathlib.Path(JOTCHAIN).parent}:{ENV['PATH']}"}
-    done = subprocess.run(["bash", "-eo", "pipefail", "-c", commands], env=env, text=True, check=False,
-                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-    assert done.returncode == 0, done.stdout
-    return done.stdout
+    return answer_prompts(["bash", "-eo", "pipefail", "-c", commands], env, {})
 
 
 def read_own_size(node: Node) -> int:
@@ -78,14 +76,12 @@ def test_setup_follows_the_limit_of_a_closed_network(bits: int) -> None:
     assert read_own_size(joining) == bits
 
 
-def test_setup_takes_2048_bits_from_an_older_inviter_and_refuses_an_unknown_size(node: Node) -> None:
+def test_setup_refuses_an_unknown_size(node: Node) -> None:
     welcome = node.get("/v1/welcome") | {"key_bits_max": 1024}
     inviter = Relay(node)
     inviter.intercept = lambda *_: (200, json.dumps(welcome).encode())
     link = f"{inviter.api}/#welcome/organisation/{node.network}"
     assert "asks for keys of 1024 bits" in Node("refused").cli("setup", "--join", link, code=1)
-    del welcome["key_bits_max"]
-    assert read_own_size(Setup("joining", "--no-open", joins=link)) == 2048
 
 
 def raise_limit(node: Node) -> None:

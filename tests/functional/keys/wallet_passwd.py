@@ -4,6 +4,7 @@ the old recovery sheet works only if that is the old one."""
 import hashlib
 import itertools
 import os
+import pty
 import re
 import shutil
 import signal
@@ -30,13 +31,14 @@ def read_wallet(home):
 
 
 outcomes = []
+screen, terminal = pty.openpty()  # for the sheet, because a file would need further syncs
 for number in itertools.count(1):
     home = FOLDER / f"killed{number}"
     home.mkdir()
     for name in (*NAMES, RECOVERY, "backup.key"):
         shutil.copy(node.home / name, home)
     result = subprocess.run([JOTCHAIN, "wallet", "passwd", "--home", home, "--new-passphrase-file", NEW_FILE],
-                            env={**ENV, **DYING, "DIE_AT_FSYNC": str(number)}, capture_output=True)
+                            env={**ENV, **DYING, "DIE_AT_FSYNC": str(number)}, stderr=terminal)
     assert result.returncode in (0, -signal.SIGKILL), result
     if number == 2:
         shutil.copytree(home, FOLDER / "interrupted")
@@ -47,7 +49,7 @@ for number in itertools.count(1):
     assert sorted(os.listdir(home)) == ["backup.key", *NAMES, RECOVERY], os.listdir(home)
     assert hashlib.sha256((home / RECOVERY).read_bytes()).hexdigest() in (home / "backup.key").read_text(), number
     if result.returncode == 0:
-        assert recover_passphrase(home / RECOVERY, find_recovery_code(result.stderr.decode())) == NEW
+        assert recover_passphrase(home / RECOVERY, find_recovery_code(os.read(screen, 65_536).decode())) == NEW
         break
 assert outcomes == [OLD] + [NEW] * 11, outcomes
 

@@ -1,9 +1,8 @@
 """The code of the newest recovery sheet replaces a lost passphrase.  No other code does."""
 # Threat: lost-passphrase
 import json
-import subprocess
 
-from harness import ENV, FOLDER, JOTCHAIN, TESTS, Node
+from harness import ENV, FOLDER, TESTS, Node
 from keyfiles import find_recovery_code, recover_passphrase, write_line
 
 LOST, NEW = ENV["JOTCHAIN_PASSPHRASE"], "the new passphrase"
@@ -12,10 +11,9 @@ recovery = node.home / "clerk.recovery.jwe"
 
 
 def run(*arguments):
-    """Returns stdout and stderr."""
-    result = subprocess.run([JOTCHAIN, "wallet", *map(str, arguments), "--home", node.home], env=ENV,
-                            capture_output=True, text=True, check=True)
-    return result.stdout, result.stderr
+    """Returns stdout and the sheet."""
+    sheet = FOLDER / f"sheet_of_{arguments[0]}"
+    return node.cli("wallet", *arguments, "--recovery-sheet", sheet), sheet.read_text()
 
 
 def recover(typed, *options, code=0):

@@ -155,13 +155,13 @@ def test_node_is_killed_in_the_middle_of_the_batch() -> None:
     assert payments.paid() == TOTAL
 
 
-def test_node_has_neither_batches_nor_large_dry_runs() -> None:
-    def answer_as_older_node(path: str, body: bytes, forward: Callable[[], Answer]) -> Answer:
-        if path == "/v1/dry-run" and len(json.loads(body)["actions"]) > 64:
-            return 400, b"{}"
-        return (404, b"{}") if path.startswith((BATCHES, "/v1/applied")) else forward()
-    payments = Payments("older", deliver)
-    payments.relay.intercept = answer_as_older_node
+def test_proxy_refuses_batches_and_large_dry_runs() -> None:
+    def refuse_large_requests(path: str, body: bytes, forward: Callable[[], Answer]) -> Answer:
+        if path.startswith("/v1/dry-run") and len(json.loads(body)["actions"]) > 64:
+            return 413, b"{}"
+        return (413, b"{}") if path.startswith(BATCHES) else forward()
+    payments = Payments("limited", deliver)
+    payments.relay.intercept = refuse_large_requests
     payments.expect("--final", new=ROWS)
     payments.expect(unchanged=ROWS)
     assert payments.paid() == TOTAL and payments.count_requests(BATCHES) == 1

@@ -1,6 +1,5 @@
 """Reading rights with real nodes: who gets values from peers, and what a restore keeps."""
 # Threat: partial-reader-node
-import json
 import pathlib
 import signal
 

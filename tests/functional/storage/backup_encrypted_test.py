@@ -61,6 +61,8 @@ def test_it_has_no_record_and_no_password_and_restores_in_both_ways(usual_regist
 
 def test_a_terminal_takes_the_passphrase_or_the_code(usual_register: Node) -> None:
     back_up(usual_register, "monday")
+    assert "--code-file" in jotchain("restore", "monday", "--old-node-is-gone", "--home", "one", code=3,
+                                     env=WITHOUT_PASSPHRASE)
     for home, secret in ("one", ENV["JOTCHAIN_PASSPHRASE"]), ("two", pathlib.Path("recovery_code").read_text().strip()):
         answer_prompts([JOTCHAIN, "restore", "monday", "--old-node-is-gone", "--home", home], WITHOUT_PASSPHRASE,
                        {"or the code of its recovery sheet: ": secret})
@@ -97,7 +99,8 @@ def test_without_its_key_a_node_needs_a_start_or_the_passphrase_once(container: 
     key = container.home / "backup.folder_key"
     key.unlink()
     refusal = subprocess.run([JOTCHAIN, "backup", "monday", "--home", container.home], env=WITHOUT_PASSPHRASE,
-                             stdin=subprocess.DEVNULL, capture_output=True, text=True, start_new_session=True, check=False)
+                             stdin=subprocess.DEVNULL, capture_output=True, text=True, start_new_session=True,
+                             check=False)
     assert refusal.returncode and "passphrase is needed once" in refusal.stderr and not pathlib.Path("monday").exists()
     container.cli("backup", "monday")
     back_up(container, "tuesday")

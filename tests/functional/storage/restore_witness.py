@@ -16,7 +16,9 @@ witness.cli("wallet", "import", TESTS / "keys/founder.pem")
 wait_until_saved(witness.start(mine=False))
 witness.cli("backup", FOLDER / "whole")
 assert "needs a peer" in witness.cli("backup", FOLDER / "small", "--without-segments")
-assert list((FOLDER / "whole/segments").iterdir()) and not (FOLDER / "small/segments").exists()
+for name in "whole", "small":
+    Node(f"from_{name}").cli("restore", FOLDER / name, "--old-node-is-gone")
+assert list(FOLDER.glob("from_whole/segments/*")) and not list(FOLDER.glob("from_small/segments/*"))
 witness.kill()
 shutil.rmtree(witness.home)
 

@@ -74,7 +74,8 @@ void add_backup(cli::CommandLine& line) {
          .summary = "Copy the keys, the settings, the private values, the blocks and the files.",
          .details =
              "The node can run meanwhile. The backup is encrypted, and the passphrase or the "
-             "recovery sheet of the node's wallet opens it. Writing it needs neither. "
+             "recovery sheet of the node's wallet opens it. Writing it needs neither, "
+             "once the node has run. "
              "`sha256sum -c SHA256SUMS` checks the backup, and `jotchain restore` makes a "
              "data directory from it.",
          .example = "jotchain backup /mnt/backups/monday"});
@@ -85,7 +86,7 @@ void add_backup(cli::CommandLine& line) {
                      "leave out the files of old blocks, because other nodes keep them");
     command.add_flag("--without-files", options.without_files,
                      "leave out the attached files, because other nodes keep them");
-    add_common_options(command, options.common);
+    add_common_options(command, options.common, {.passphrase = true});
     command.set_action([&options] { make_backup(options); });
 }
 

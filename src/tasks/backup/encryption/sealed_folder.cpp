@@ -12,6 +12,7 @@
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/key_files.hpp"
+#include "wallet/error.hpp"
 #include "wallet/recovery_code.hpp"
 
 namespace backup {
@@ -41,7 +42,12 @@ class KeyKeepingStream final : public Output {
 };
 
 client::Passphrase ask_for_passphrase_or_code(const std::string& folder) {
-    auto typed = client::ask_passphrase(folder + ", or the code of its recovery sheet");
+    client::Passphrase typed;
+    try {
+        typed = client::ask_passphrase(folder + ", or the code of its recovery sheet");
+    } catch (const wallet::Error& error) {
+        throw wallet::Error{std::string{error.what()} + " A recovery code needs --code-file."};
+    }
     auto code = wallet::parse_recovery_code(typed->bytes);
     return code ? recover_passphrase(folder, jose::Secret{std::move(*code)}.bytes) : typed;
 }

@@ -14,6 +14,8 @@
 #include "client/errors.hpp"
 #include "os/random.hpp"
 #include "os/whole_file.hpp"
+#include "store/data_format.hpp"
+#include "store/node_files.hpp"
 
 namespace client {
 
@@ -25,6 +27,17 @@ os::File open_unnamed(const std::string& path, mode_t mode) {
     if (::access("/proc/self/fd", X_OK) != 0) return {};
     return os::File::try_open(std::filesystem::absolute(path).parent_path(), O_RDWR | O_TMPFILE,
                               mode);
+}
+
+/// A data directory without a network has only its wallet.
+void refuse_node_file(const std::string& path) {
+    namespace fs = std::filesystem;
+    const auto target = fs::weakly_canonical(fs::absolute(path));
+    for (auto home = target.parent_path(); home != home.root_path(); home = home.parent_path())
+        if (store::find_node_file(target.lexically_relative(home).native()) != nullptr &&
+            (fs::exists(home / store::kDataFormatFile) || fs::exists(home / "wallet.jwe")))
+            throw UsageError{path + " is a file of the data directory " + home.native() +
+                             ". Write to another folder."};
 }
 
 }  // namespace
@@ -40,6 +53,7 @@ PartialFile::PartialFile(const std::string& path, mode_t mode)
     const auto existing = std::filesystem::symlink_status(path);
     if (std::filesystem::exists(existing) && !std::filesystem::is_regular_file(existing))
         throw UsageError{path + " exists and is not a regular file. Choose another name."};
+    refuse_node_file(path);
     file_ = open_unnamed(draft_, mode);
     is_unnamed_ = file_.is_open();
     if (!is_unnamed_) file_ = os::File::try_open(draft_, O_RDWR | O_CREAT | O_EXCL, mode);

@@ -14,7 +14,8 @@ namespace client {
 /// is completed.  All functions throw std::system_error.
 class PartialFile {
   public:
-    /// Throws UsageError if something else than a regular file has this path.
+    /// Throws UsageError if something else than a regular file has this path, or if a node uses
+    /// it.
     PartialFile(const std::string& path, mode_t mode);
     ~PartialFile();
     PartialFile(const PartialFile&) = delete;
