@@ -15,7 +15,7 @@ from key_limits import list_key_sizes
 
 cache_passphrase_keys()
 
-REQUEST = {"name": "Hijacked", "token": WEN.registration_request(WEN.name)}
+REQUEST = {"name": "Hijacked", "template": "none", "token": WEN.registration_request(WEN.name)}
 
 
 def send(body, secret=None, member="detail", **headers):

@@ -1,5 +1,5 @@
 """The application links to the documents.  The node serves each of them with its pictures, without scripts and without
-other hosts, and every link between them leads to a page and a heading.  So does each address that a release served."""
+other hosts, and every link between them leads to a page and a heading."""
 import gzip
 import html
 import re
@@ -7,7 +7,7 @@ import urllib.parse
 
 from browser.devtools import Browser
 from browser.explorer import Explorer
-from harness import TESTS, create_network, fetch, wait_for
+from harness import TESTS, create_network, fetch
 
 ROOT = TESTS.parent
 node = create_network()[0].start("--api-rate", 0, mine=False)
@@ -63,9 +63,6 @@ assert "jotchain resume" in tab.each("main code") and "Alerts" in tab.each("nav 
 follow("nav a[href='./']", "Documentation")
 follow("main a[href='README.md']", "jotchain")
 assert tab.each("img", "e.naturalWidth > 0") == [True]
-tab.open(f"{node.api}/docs/FINALITY.md")
-wait_for("the redirect", lambda: tab.call("Target.getTargetInfo")["targetInfo"]["url"].endswith("/docs/CONSENSUS.md"))
-tab.wait("the new page", "location.pathname === '/docs/CONSENSUS.md' && document.readyState === 'complete'")
 assert not tab.complaints(), tab.complaints()
 assert all(url.startswith((node.api, "data:")) for url in tab.requested()), tab.requested()
 

@@ -45,7 +45,8 @@ def check_refusals() -> None:
     assert "Run it with sudo" in server.run("setpriv", "--reuid=65534", *command, code=2)
     assert "needs a running systemd" in jotchain(*command[1:], "--dry-run", code=2)  # the test has an empty /run
     assert "Write /etc/jotchain/Caddyfile" in server.run(*command, "--dry-run")
-    answer = server.run(*command, stdin="/var/backups\n/srv/backups\n\nn\n", code=1)
+    assert "Pass --recovery-sheet" in server.run(*command, "--yes", code=2)
+    answer = server.run(*command, "--recovery-sheet", "/root/unused", stdin="/var/backups\n/srv/backups\n\nn\n", code=1)
     assert "only below /mnt" in answer and "on the disk of the data" in answer and "Make no backups" in answer, answer
     assert read_files(server.root / "etc") == before and not list((server.root / "opt").iterdir())
 

@@ -106,6 +106,7 @@ def test_no_export_becomes_a_file_of_the_node(usual_register: Node, name: str) -
         assert "of the data directory" in node.cli("export", "members", "-o", node.home / name, *options, code=2)
     assert (node.home / "wallet.jwe").read_bytes() == wallet
     node.cli("export", "members", "-o", node.home / "members.csv")
+    (node.home / "members.csv").unlink()
 
 
 def test_other_commands_replace_only_their_own_files(usual_register: Node) -> None:

@@ -111,7 +111,8 @@ def test_a_network_of_an_earlier_release_moves_to_3072_bits() -> None:
     request = Wallet("grace").registration_request("Grace", node.network, organisation="club")
     node.cli("admit", call(node, "/v1/join-requests", body=request)[1]["code"])
     old = add_account(node, "Old")
-    waiting = call(node, "/v1/service-accounts", Wallet("founder").log_in(node), {"name": "Waiting", "roles": []})[1]
+    waiting = call(node, "/v1/service-accounts", Wallet("founder").log_in(node),
+                   {"name": "Waiting", "roles": ["clerk"]})[1]
     node.cli("proof", f"members/{CORRECTED}", "-o", "diploma.proof")
     small = list_small_keys(node)
 

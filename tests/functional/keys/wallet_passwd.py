@@ -46,12 +46,13 @@ for number in itertools.count(1):
     outcomes.append(NEW if decrypt(home / "wallet.jwe", NEW) else OLD)
     assert [decrypt(home / name, outcomes[-1]) for name in NAMES] == keys, number
     assert recover_passphrase(home / RECOVERY, old_code) == (OLD if outcomes[-1] == OLD else None), number
-    assert sorted(os.listdir(home)) == ["backup.key", *NAMES, RECOVERY], os.listdir(home)
+    names = sorted(name for name in os.listdir(home) if not name.startswith("backup.folder_key"))  # it comes last
+    assert names == ["backup.key", *NAMES, RECOVERY], names
     assert hashlib.sha256((home / RECOVERY).read_bytes()).hexdigest() in (home / "backup.key").read_text(), number
     if result.returncode == 0:
         assert recover_passphrase(home / RECOVERY, find_recovery_code(os.read(screen, 65_536).decode())) == NEW
         break
-assert outcomes == [OLD] + [NEW] * 11, outcomes
+assert outcomes == [OLD] + [NEW] * 13 and (home / "backup.folder_key").exists(), outcomes
 
 # An interrupted change does not overwrite a wallet that was put there afterwards.
 home = FOLDER / "interrupted"

@@ -45,7 +45,7 @@ def test_first_import_supplies_numbers_and_an_export_is_unchanged() -> None:
         "forest-8": (None, "trade")}
     assert records["forest-7"]["driver"] == WEN.id and find_readers(anna, "forest-7") == ["forest", "mill"]
     for options in [], ["--labels"]:
-        node.cli("export", "deliveries", *options, "-o", sheet.command[2])
+        node.cli("export", "deliveries", *options, "-o", sheet.command[2], "--force")
         sheet.expect(unchanged=3)
         assert not sheet.warnings
     late = anna.list("deliveries", where={"arrived": {"gt": "2027-01-01T13:30:00Z"}}, sort="-arrived")

@@ -8,7 +8,7 @@ import pathlib
 import signal
 import sys
 
-from harness import Node, wait_for
+from harness import Node, wait_for, wait_until_idle
 from inbox import SWITCH, accept, ask, list_numbers, send, send_with_file
 from key_limits import list_key_sizes
 from receivers import Receiver
@@ -67,6 +67,9 @@ with record_increments(office):
     status, answer = add_once(office, keys["valid"], "order-1", "hints", ORDER)
     assert status == 201, answer
     receiver.wait_for(str(answer["no"]))
+    wait_until_idle([office])
+    final, progress = office.status()["finality"]["final"]["height"], office.home / "erp.progress"
+    wait_for("the saved progress", lambda: progress.exists() and f'"{final}-' in progress.read_text())
     office.cli("submit", "--final", "create_hint", "text=The last one")  # its increment has the webhook's progress
     wait_for_increment(office)
 

@@ -3,8 +3,6 @@
 #include <optional>
 #include <string>
 
-#include <optional>
-
 #include "backup/backup_key.hpp"
 #include "backup/scheduled.hpp"
 #include "cli/common_options.hpp"
