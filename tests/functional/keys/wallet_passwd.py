@@ -31,12 +31,12 @@ def read_wallet(home):
 
 
 outcomes = []
-screen, terminal = pty.openpty()  # for the sheet, because a file would need further syncs
 for number in itertools.count(1):
     home = FOLDER / f"killed{number}"
     home.mkdir()
     for name in (*NAMES, RECOVERY, "backup.key"):
         shutil.copy(node.home / name, home)
+    screen, terminal = pty.openpty()  # for the sheet, because a file would need further syncs
     result = subprocess.run([JOTCHAIN, "wallet", "passwd", "--home", home, "--new-passphrase-file", NEW_FILE],
                             env={**ENV, **DYING, "DIE_AT_FSYNC": str(number)}, stderr=terminal)
     assert result.returncode in (0, -signal.SIGKILL), result

@@ -4,7 +4,8 @@ from releases.register import wait_until_readable
 
 ORIGIN = "https://faculty.example"
 API_PORT = 18057  # a session belongs to its origin; no other test uses the port
-API_OPTIONS = "--api-port", API_PORT, "--api-proxy", "--api-origin", ORIGIN, "--api-origin", f"http://127.0.0.1:{API_PORT}"
+API_OPTIONS = ("--api-port", API_PORT, "--api-proxy", "--api-origin", ORIGIN,
+               "--api-origin", f"http://127.0.0.1:{API_PORT}")
 BUTTON = "More seats"
 
 
