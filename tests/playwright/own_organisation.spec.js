@@ -40,6 +40,8 @@ test("one click prepares service accounts", async ({office, usualRegister: node}
   await test.step("a program reads and changes an older record", async () => {
     await click("New service account");
     await dialog.getByLabel("Name of the program").fill("Shop");
+    for (const role of await dialog.getByRole("checkbox").all())
+      if (await role.isVisible()) await role.check();
     await click("Create and show the key");
     const shown = dialog.getByRole("group", {name: "API key", exact: true}).locator("code");
     const headers = {
