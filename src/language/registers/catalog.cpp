@@ -11,8 +11,11 @@
 #include "base/loose_json.hpp"
 #include "contract/parts.hpp"
 #include "lang/compiler.hpp"
+#include "lang/parser.hpp"
+#include "lang/registers/declined_history.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/records.hpp"
+#include "ledger/recent_lookups.hpp"
 #include "registers/parser/parser.hpp"
 
 namespace registers {
@@ -99,6 +102,21 @@ SharedRegister find_owning_register(const contract::RecordView& state,
 
 SharedTable find_table(const ledger::State& state, const std::string& collection) {
     return share_table(find_owning_register(state, collection), collection);
+}
+
+std::vector<std::string> find_undecided_histories(const Register& contract,
+                                                  const contract::RecordView& state) {
+    using Names = std::vector<std::string>;
+    static std::mutex mutex;
+    static auto& known = *new ledger::RecentLookups<std::string, Names>;
+    const std::scoped_lock lock{mutex};
+    return *known.find({}, contract.source_id, [&] {  // the id is the hash of the source
+        std::vector<lang::Diagnostic> errors;         // no rule checks a stored source
+        const auto file =
+            lang::parse(ledger::find_contract_source(state, contract.source_id).value(), errors);
+        return std::make_shared<const Names>(errors.empty() ? lang::list_undecided_histories(file)
+                                                            : Names{});
+    });
 }
 
 Registers list_registers(const ledger::State& state) {

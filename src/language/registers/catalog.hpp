@@ -40,6 +40,11 @@ std::vector<std::string_view> list_contract_texts(const ledger::State& state);
 /// refusal asks for them, and they need the compiler.  So the last ones are remembered.
 std::vector<int> find_source_lines(const base::Json& function, const contract::RecordView& state);
 
+/// Returns the tables about whose history an admin must still decide.  Most commands ask for them,
+/// and they need the parser.  So they are remembered.
+std::vector<std::string> find_undecided_histories(const Register& contract,
+                                                  const contract::RecordView& state);
+
 /// Returns a record of a state, or null.
 base::Json read_record(const contract::RecordView& state, const contract::RecordKey& key);
 /// Returns the record of the last version of a function, or null.  That of its contract can be

@@ -148,9 +148,9 @@ TEST_F(ServiceAccounts, bad_input_is_explained_and_saves_nothing) {
     for (const auto& [body, words] : std::vector<std::pair<std::string, std::string>>{
              {"[", "The body must"},
              {R"({"name":"A","role":[]})", "The body must"},
-             {R"({"name":" "})", "`name`"},
-             {R"({"name":3})", "`name`"},
-             {R"({"name":"a\nb"})", "`name`"},
+             {R"({"name":" ","roles":[]})", "`name`"},
+             {R"({"name":3,"roles":[]})", "`name`"},
+             {R"({"name":"a\nb","roles":[]})", "`name`"},
              {R"({"roles":[],"name":")" + std::string(59, 'a') + "\"}", "1 to 58"},
              {R"({"name":"SHOP","roles":[]})", "another name"},
              {R"({"name":"A"})", "can give [clerk, officer, reads_people]"},

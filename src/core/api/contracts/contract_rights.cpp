@@ -6,8 +6,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <memory>
-#include <mutex>
 #include <utility>
 
 #include "api/contracts/contracts.hpp"
@@ -15,15 +13,12 @@
 #include "api/status/change_warnings.hpp"
 #include "base/loose_json.hpp"
 #include "lang/compiler.hpp"
-#include "lang/parser.hpp"
-#include "lang/registers/declined_history.hpp"
 #include "lang/registers/faults.hpp"
 #include "ledger/actions.hpp"
 #include "ledger/contracts/records.hpp"
 #include "ledger/members.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "ledger/organisations/record_lists.hpp"
-#include "ledger/recent_lookups.hpp"
 #include "registers/access/role_guards.hpp"
 #include "registers/catalog.hpp"
 #include "registers/parser/earlier_sources.hpp"
@@ -79,22 +74,6 @@ std::string name_faulty_version(const registers::Register& contract, const std::
     if (faults.empty()) return {};
     return fmt::format("Version {} of the contract {} has known faults.{}", contract.version,
                        contract.name, faults);
-}
-
-/// Most commands ask for these, so each source is parsed once.  Its id is its hash.
-std::vector<std::string> find_undecided_histories(const std::string& source_id,
-                                                  const ledger::State& state) {
-    using Names = std::vector<std::string>;
-    static std::mutex mutex;
-    static auto& known = *new ledger::RecentLookups<std::string, Names>;  // for late threads
-    const std::scoped_lock lock{mutex};
-    return *known.find({}, source_id, [&] {
-        std::vector<lang::Diagnostic> errors;  // no rule checks a stored source
-        const auto file =
-            lang::parse(ledger::find_contract_source(state, source_id).value(), errors);
-        return std::make_shared<const Names>(errors.empty() ? lang::list_undecided_histories(file)
-                                                            : Names{});
-    });
 }
 
 }  // namespace
@@ -195,7 +174,8 @@ Json::Array describe_undecided_histories(const ledger::State& state) {
     Json::Array described;
     for (const auto& contract : registers::list_registers(state)) {
         if (contract->is_retired || std::ranges::none_of(contract->tables, forgets)) continue;
-        if (const auto names = find_undecided_histories(contract->source_id, state); !names.empty())
+        if (const auto names = registers::find_undecided_histories(*contract, state);
+            !names.empty())
             described.push_back(
                 Json::object({{"contract", contract->name},
                               {"tables", Json::Array(names.begin(), names.end())}}));
