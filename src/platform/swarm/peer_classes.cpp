@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "swarm/gossip_lt.hpp"
+#include "wire/tunnels.hpp"
 
 namespace swarm {
 
@@ -64,6 +65,8 @@ void PeerClasses::write_filter() const {
                     stranger_class_);
     filter.add_rule(lt::make_address("::"),
                     lt::make_address("ffff:ffff:ffff:ffff:ffff:ffff:ffff:ffff"), stranger_class_);
+    filter.add_rule(lt::make_address(wire::make_caller_alias(0, true)),
+                    lt::make_address(wire::make_caller_alias(UINT16_MAX, true)), member_class_);
     for (const auto& group : members_) add_group(filter, group, member_class_);
     // A stranger can have the same address as a member.
     for (const auto& group : busy_) add_group(filter, group, busy_class_);

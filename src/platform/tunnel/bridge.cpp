@@ -18,6 +18,7 @@
 #include "http/upgrade_request.hpp"
 #include "tunnel/alias_sockets.hpp"
 #include "tunnel/tunnel.hpp"
+#include "wire/peer_limits.hpp"
 #include "wire/tunnels.hpp"
 
 namespace tunnel {
@@ -56,11 +57,15 @@ struct OpenTunnel {
 }  // namespace
 
 struct Bridge::Impl {
+    using Position = std::list<OpenTunnel>::iterator;
+
     std::string swarm_address;
     int swarm_port;
     os::File wake_signal{::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)};
 
-    std::mutex mutex = {};  // guards the members below, and all that they point to
+    /// Guards the members below, and all that they point to except `OpenTunnel::tunnel`.  That
+    /// belongs to `thread`, which copies without the lock, so that no caller waits for traffic.
+    std::mutex mutex = {};
     std::map<std::string, std::shared_ptr<Exit>> exits = {};
     std::list<OpenTunnel> tunnels = {};                        // only `thread` removes one
     std::map<std::string, std::uint16_t> caller_aliases = {};  // by address group
@@ -88,6 +93,8 @@ struct Bridge::Impl {
                    (next.wallet ? open.caller->wallet == next.wallet
                                 : http::address_group(open.caller->address) == group);
         };
+        // libtorrent would close the connection of a stranger at once.
+        if (!next.wallet && std::ssize(tunnels) >= wire::kConnectionsForStrangers) return false;
         return count_tunnels(is_of_kind) <
                    (next.wallet ? kTunnelsOfMembers : kTunnelsOfStrangers) &&
                count_tunnels(is_same) < (next.wallet ? kTunnelsPerWallet : kTunnelsPerAddress);
@@ -98,7 +105,7 @@ struct Bridge::Impl {
         const auto [found, is_new] =
             caller_aliases.try_emplace(http::address_group(caller.address));
         if (is_new) found->second = ++next_alias;
-        return wire::make_alias(wire::kCallerAliases, found->second);
+        return wire::make_caller_alias(found->second, caller.wallet.has_value());
     }
 
     void run(const std::stop_token& stop) {
@@ -109,35 +116,43 @@ struct Bridge::Impl {
             for (const auto& [origin, exit] : listening)
                 waits.push_back({may_attempt(*exit) ? exit->listener.descriptor() : -1, POLLIN, 0});
             int timeout_ms = tunnels.empty() ? -1 : 10'000;
-            for (const auto& open : tunnels) {
-                std::ranges::copy(open.tunnel.list_waits(), std::back_inserter(waits));
-                if (open.tunnel.has_more()) timeout_ms = 0;
-            }
+            std::vector<Position> open;
+            for (auto one = tunnels.begin(); one != tunnels.end(); ++one) open.push_back(one);
             lock.unlock();
+            for (const auto& one : open) {
+                std::ranges::copy(one->tunnel.list_waits(), std::back_inserter(waits));
+                if (one->tunnel.has_more()) timeout_ms = 0;
+            }
             ::poll(waits.data(), waits.size(), timeout_ms);
-            lock.lock();
             auto next = waits.begin();
             if (eventfd_t count = 0; next++->revents != 0)
                 ::eventfd_read(wake_signal.descriptor(), &count);
+            const auto ended = copy_bytes(open, std::span{waits}.last(2 * open.size()));
+            lock.lock();
             for (const auto& [origin, exit] : listening)
                 if (next++->revents != 0) begin_attempt(origin, exit, stop);
-            copy_bytes({next, waits.end()});
+            for (const auto& one : ended) tunnels.erase(one);
+            tunnels.remove_if([](const OpenTunnel& one) {
+                return one.must_close || (one.exit && !one.exit->route.is_wanted);
+            });
         }
     }
 
-    /// `waits` has two entries for each tunnel that existed before `poll`.
-    void copy_bytes(std::span<const pollfd> waits) {
+    /// `waits` has two entries for each tunnel.  Returns those that have ended.
+    std::vector<Position> copy_bytes(const std::vector<Position>& open,
+                                     std::span<const pollfd> waits) {
         const auto now = Clock::now();
         const bool checks_all = now >= next_check;
         if (checks_all) next_check = now + std::chrono::seconds{5};
-        for (auto open = tunnels.begin(); !waits.empty(); waits = waits.subspan(2)) {
+        std::vector<Position> ended;
+        for (const auto& one : open) {
             const int events = waits[0].revents | waits[1].revents;
-            const bool is_due = events != 0 || checks_all || open->tunnel.has_more();
-            const bool stays = !open->must_close && (!open->exit || open->exit->route.is_wanted) &&
-                               (!is_due || open->tunnel.copy(now)) &&
-                               (events & (POLLERR | POLLHUP)) == 0;
-            open = stays ? std::next(open) : tunnels.erase(open);
+            waits = waits.subspan(2);
+            const bool is_due = events != 0 || checks_all || one->tunnel.has_more();
+            if ((is_due && !one->tunnel.copy(now)) || (events & (POLLERR | POLLHUP)) != 0)
+                ended.push_back(one);
         }
+        return ended;
     }
 
     /// Otherwise the connections of libtorrent wait in the queue of the listener.

@@ -18,6 +18,7 @@ struct Frames::Impl {
     std::string output;
     std::string masks;  // random bytes that are not used yet
     bool is_control = false;
+    std::int64_t empty_frames = 0;
     /// A text or a close frame has begun.  wslay's own check of an unfinished close frame depends
     /// on how its bytes are cut.
     bool has_ended = false;
@@ -49,6 +50,7 @@ struct Frames::Impl {
     static void begin_frame(wslay_event_context_ptr,
                             const wslay_event_on_frame_recv_start_arg* frame, void* self) noexcept {
         of(self).is_control = wslay_is_ctrl_frame(frame->opcode) != 0;
+        if (of(self).is_control || frame->payload_length == 0) ++of(self).empty_frames;
         if (frame->opcode == WSLAY_TEXT_FRAME || frame->opcode == WSLAY_CONNECTION_CLOSE)
             of(self).has_ended = true;
     }
@@ -90,6 +92,8 @@ void Frames::send(std::string_view stream) {
 }
 
 std::string Frames::take_output() { return std::exchange(impl_->output, {}); }
+
+std::int64_t Frames::take_empty_frames() { return std::exchange(impl_->empty_frames, 0); }
 
 std::size_t Frames::count_output() const { return impl_->output.size(); }
 

@@ -29,6 +29,8 @@ class Frames {
     /// Returns the bytes for the other side, which include the answers to its pings.
     std::string take_output();
     [[nodiscard]] std::size_t count_output() const;
+    /// Returns how many frames that add nothing to the stream have arrived since the last call.
+    std::int64_t take_empty_frames();
 
   private:
     struct Impl;

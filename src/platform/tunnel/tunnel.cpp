@@ -49,7 +49,9 @@ bool Tunnel::copy_to_local(std::span<char> buffer) {
         is_remote_drained_ = *count == 0;
         if (is_remote_drained_) break;
         if (!frames_.receive({buffer.data(), *count}, for_local_) ||
-            frames_.count_output() > kOutputBytesMax)
+            frames_.count_output() > kOutputBytesMax ||
+            !empty_frames_.take(frames_.take_empty_frames(),
+                                now_.time_since_epoch() / std::chrono::milliseconds{1}))
             return false;
     }
     return true;

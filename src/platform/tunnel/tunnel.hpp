@@ -4,9 +4,11 @@
 
 #include <array>
 #include <chrono>
+#include <cstdint>
 #include <memory>
 #include <string>
 
+#include "base/bucket.hpp"
 #include "http/line.hpp"
 #include "os/file.hpp"
 #include "tunnel/frames.hpp"
@@ -17,6 +19,11 @@ using Clock = std::chrono::steady_clock;
 
 /// A tunnel ends if one side has read nothing of what waits for this long.
 inline constexpr std::chrono::seconds kStalledMax{120};
+
+/// It also ends if it gets more frames without content than this.  libtorrent never sees those, so
+/// they count against no share of the peer.
+inline constexpr std::int64_t kEmptyFramesPerSecond = 10;
+inline constexpr std::int64_t kEmptyFramesBurst = 1'000;
 
 /// Copies the bytes between a socket of this machine and a WebSocket.  It stops reading one side
 /// while 64 KiB wait for the other.  No function blocks.
@@ -40,6 +47,7 @@ class Tunnel {
     os::File local_;
     std::unique_ptr<http::Line> remote_;
     Frames frames_;
+    base::Bucket empty_frames_{kEmptyFramesPerSecond, kEmptyFramesBurst, 0};
     std::string for_local_;
     bool is_remote_full_ = false;
     bool is_remote_drained_ = false;

@@ -62,4 +62,16 @@ TEST_F(TunnelTest, stops_reading_a_caller_that_is_faster_than_libtorrent) {
     EXPECT_FALSE(tunnel.copy(start + kStalledMax));
 }
 
+TEST_F(TunnelTest, ends_in_a_flood_of_empty_frames) {
+    Frames frames{Side::client};
+    const auto send_empty = [&](std::int64_t count, Clock::time_point now) {
+        for (; count > 0; --count) frames.send("");
+        os::write_all(caller, frames.take_output());
+        return tunnel.copy(now);
+    };
+    EXPECT_TRUE(send_empty(kEmptyFramesBurst, start));
+    EXPECT_TRUE(send_empty(kEmptyFramesPerSecond, start + std::chrono::seconds{1}));
+    EXPECT_FALSE(send_empty(1, start + std::chrono::seconds{1}));
+}
+
 }  // namespace tunnel

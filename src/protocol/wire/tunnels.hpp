@@ -27,6 +27,14 @@ inline constexpr std::string_view kOriginAliases = "127.201.";
 inline constexpr std::string_view kCallerAliases = "127.202.";
 
 std::string make_alias(std::string_view beginning, std::uint16_t number);
+/// Callers with a pass get the upper half of kCallerAliases, where libtorrent treats them as
+/// members.
+inline constexpr std::uint16_t kFirstMemberAlias = 0x8000;
+inline std::string make_caller_alias(std::uint16_t number, bool has_pass) {
+    return make_alias(kCallerAliases,
+                      static_cast<std::uint16_t>((number % kFirstMemberAlias) +
+                                                 (has_pass ? kFirstMemberAlias : 0)));
+}
 inline bool is_alias(std::string_view address) {
     return address.starts_with(kOriginAliases) || address.starts_with(kCallerAliases);
 }

@@ -7,6 +7,7 @@ import hashlib
 import http.client
 import os
 import re
+import resource
 import socket
 import struct
 import time
@@ -139,7 +140,8 @@ def fill(limit, open_next):
     while (tunnel := open_next(len(tunnels))).is_open():
         tunnels.append(tunnel)
         assert len(tunnels) < 5 * limit
-    assert tunnel.status == 503 and sum(one.is_open() for one in tunnels) <= limit <= len(tunnels)
+    assert tunnel.status == 503 and tunnel.headers["Retry-After"]
+    assert sum(one.is_open() for one in tunnels) <= limit <= len(tunnels)
     return tunnels
 
 
@@ -156,6 +158,24 @@ def test_strangers_cannot_take_the_tunnels_of_members():
     alice = sign_pass(node, ALICE)
     kept += fill(64, lambda _: Tunnel(node, alice))
     assert Tunnel(node, sign_pass(node, BOB), "198.51.100.3").reaches_libtorrent()
+
+
+def test_a_flood_of_empty_frames_ends_only_its_tunnel(closed):
+    flooder = Tunnel(closed, sign_pass(closed, BOB))
+    with pytest.raises(ConnectionError):
+        for _ in range(500):
+            flooder.socket.sendall(write_frame(BINARY) * 10_000)
+    assert Tunnel(closed, sign_pass(closed, BOB)).reaches_libtorrent()
+
+
+def test_libtorrent_takes_all_tunnels_that_members_may_open():
+    members = [Key(name) for name in ("alice", "bob", "carol", "dave", "erin", "frank", "grace", "heidi", "founder")]
+    roles = [option for member in members[:-1] for option in member.registration("")]
+    node = Node("large").create_network("club", *roles, key="founder", closed=True).start("--alone", *OPTIONS)
+    passes = [sign_pass(node, member) for member in members]
+    resource.setrlimit(resource.RLIMIT_NOFILE, (4_096, resource.getrlimit(resource.RLIMIT_NOFILE)[1]))
+    tunnels = [Tunnel(node, passes[number // 64], f"198.51.{number // 200}.{number % 200}") for number in range(560)]
+    assert tunnels[-1].reaches_libtorrent()
 
 
 def test_a_restored_node_lets_in_members_that_it_does_not_know(closed, tmp_path):
