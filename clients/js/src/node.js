@@ -19,7 +19,7 @@ const normalize = (fingerprint = "") => fingerprint.replaceAll(":", "").toLowerC
 async function connectPinned(url, fingerprint, signal) {
   if (url.protocol !== "https:") throw new InputError("A pinned certificate needs https://.");
   const host = url.hostname.replace(/^\[|\]$/g, "");
-  const socket = connect({host, port: Number(url.port || 443), minVersion: "TLSv1.3",
+  const socket = connect({host, port: Number(url.port || 443), minVersion: "TLSv1.2",
     servername: isIP(host) ? undefined : host, rejectUnauthorized: false});
   signal?.addEventListener("abort", () => socket.destroy());
   await once(socket, "secureConnect", {signal: signal ?? undefined});

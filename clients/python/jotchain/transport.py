@@ -72,7 +72,7 @@ def _read_problem(response):
 
 def _create_tls_context(is_pinned):
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.minimum_version = ssl.TLSVersion.TLSv1_3
+    context.minimum_version = ssl.TLSVersion.TLSv1_2
     if is_pinned:
         context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
     else:
@@ -132,6 +132,8 @@ class Transport:
             raise CertificateError(f"No authority confirms the certificate of {self.origin}. Ask its operator for the "
                                    "fingerprint, and pass it as `fingerprint`.") from error
         except (OSError, http.client.HTTPException) as error:
+            if "VERSION" in (reason := getattr(error, "reason", None) or "") or "PROTOCOL" in reason:
+                raise NetworkError(f"{self.origin} speaks neither TLS 1.2 nor TLS 1.3 ({reason}).") from error
             raise NetworkError(f"{self.origin} does not answer. Check that the node runs.") from error
 
     def _connect(self, timeout_seconds):

@@ -39,8 +39,20 @@ inline std::string describe_outside_error(CURLcode result) {
                        : " To trust an authority of your own, set SSL_CERT_FILE or SSL_CERT_DIR.");
 }
 
-inline bool has_https_proxy() {
-    return read_variable("https_proxy") != nullptr || read_variable("HTTPS_PROXY") != nullptr;
+/// Returns the URL of the proxy for HTTPS, or an empty text.
+inline std::string read_https_proxy() {
+    for (const char* name : {"https_proxy", "HTTPS_PROXY"})
+        if (const char* url = read_variable(name)) return url;
+    return {};
+}
+inline bool has_https_proxy() { return !read_https_proxy().empty(); }
+
+/// Lets libcurl choose how to log in to a proxy, and trust one with TLS as it trusts a server.
+template <class Set>
+void set_proxy_options(const Set& set) {
+    set(CURLOPT_PROXYAUTH, CURLAUTH_ANY);
+    if (const char* file = read_variable("SSL_CERT_FILE")) set(CURLOPT_PROXY_CAINFO, file);
+    if (const char* folder = read_variable("SSL_CERT_DIR")) set(CURLOPT_PROXY_CAPATH, folder);
 }
 
 /// Returns an empty text unless a proxy has refused the last transfer.
@@ -48,9 +60,15 @@ inline std::string describe_proxy_refusal(CURL* curl) {
     long status = 0;
     curl_easy_getinfo(curl, CURLINFO_HTTP_CONNECTCODE, &status);
     if (status < 300) return {};
-    return "The proxy answers with the HTTP status " + std::to_string(status) + '.' +
-           (status == 401 || status == 407 ? " Check the name and the password in https_proxy."
-                                           : "");
+    const auto text = "The proxy answers with the HTTP status " + std::to_string(status) + '.';
+    if (status != 401 && status != 407) return text;
+    long offered = 0;
+    curl_easy_getinfo(curl, CURLINFO_PROXYAUTH_AVAIL, &offered);
+    constexpr long kWithPassword = CURLAUTH_BASIC | CURLAUTH_DIGEST | CURLAUTH_NTLM;
+    if (status == 407 && (offered & kWithPassword) == 0)
+        return text + " It takes no password by Basic, Digest or NTLM. Ask its operator to let "
+                      "this machine pass.";
+    return text + " Check the name and the password in https_proxy.";
 }
 
 /// Like `describe_outside_error`, but also says which part a proxy has or may have in it.
@@ -72,6 +90,7 @@ class OutsideOptions {
         const auto& set = *this;
         if (const char* file = read_variable("SSL_CERT_FILE")) set(CURLOPT_CAINFO, file);
         if (const char* folder = read_variable("SSL_CERT_DIR")) set(CURLOPT_CAPATH, folder);
+        set_proxy_options(set);
         set(CURLOPT_NOSIGNAL, 1L);
         set(CURLOPT_XFERINFOFUNCTION, &abort_if_stopped);
         set(CURLOPT_XFERINFODATA, &stop);

@@ -10,6 +10,8 @@
 
 #include <array>
 #include <chrono>
+#include <cstring>
+#include <memory>
 #include <utility>
 
 #include "base/base64.hpp"
@@ -67,6 +69,25 @@ class CurlLine final : public Line {
     std::string waiting_;
 };
 
+/// Returns true if the name of the proxy leads to this address.  libcurl does not say whether it
+/// dials the proxy, and that can have the port of the server.
+bool is_address_of_proxy(const curl_sockaddr& address) {
+    auto url = read_https_proxy();
+    if (url.empty()) return false;
+    if (!url.contains("://")) url = "http://" + url;
+    auto host = url_part(url, CURLUPART_HOST);
+    std::erase_if(host, [](char c) { return c == '[' || c == ']'; });
+    addrinfo* first = nullptr;
+    if (::getaddrinfo(host.c_str(), url_part(url, CURLUPART_PORT).c_str(), nullptr, &first) != 0)
+        return false;
+    const std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)> owner{first, ::freeaddrinfo};
+    for (const auto* one = first; one != nullptr; one = one->ai_next)
+        if (one->ai_addrlen == address.addrlen &&
+            std::memcmp(one->ai_addr, &address.addr, address.addrlen) == 0)
+            return true;
+    return false;
+}
+
 /// Checks the address that libcurl really uses, because a name can change between two lookups.
 struct AddressCheck {
     const UpgradeRequest& request;
@@ -80,9 +101,9 @@ struct AddressCheck {
         if (::getnameinfo(&to->addr, to->addrlen, host.data(), host.size(), service.data(),
                           service.size(), NI_NUMERICHOST | NI_NUMERICSERV) != 0)
             return CURL_SOCKET_BAD;
-        const bool is_proxy = self.port != service.data();
-        if (is_proxy || !self.request.may_dial ||
-            self.request.may_dial(fmt::format("[{}]:{}", host.data(), self.port)))
+        if (self.port != service.data() || !self.request.may_dial ||
+            self.request.may_dial(fmt::format("[{}]:{}", host.data(), self.port)) ||
+            is_address_of_proxy(*to))
             return ::socket(to->family, to->socktype | SOCK_CLOEXEC, to->protocol);
         self.has_refused = true;
         return CURL_SOCKET_BAD;
