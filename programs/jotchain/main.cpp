@@ -124,6 +124,8 @@ int run_command_line(int argc, char** argv) {
         return code.value;
     } catch (const UsageError& error) {
         return fail(error, 2);
+    } catch (const UnknownOutcomeError& error) {
+        return fail(error, 4);
     } catch (const RefusedError& error) {
         return fail(error, 1);
     } catch (const store::UnknownFormat& error) {

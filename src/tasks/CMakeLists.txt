@@ -10,7 +10,7 @@ jot_module(tables
         archive zones
     TESTS_USE test_node)
 jot_module(plain_api
-    USES base jose text csv contract ledger lang registers api store wallet http os client tables
+    USES base jose text csv contract ledger lang registers engine api store wallet http os client tables
     TESTS_USE test_node)
 jot_module(statement_files
     USES base jose archive sheets contract ledger chain lang registers statements api os wallet client tables

@@ -1,5 +1,5 @@
 jot_module(testnet PURE TESTING USES base jose ledger chain)
-jot_module(sim PURE TESTING USES base jose contract ledger chain testnet wire disk chain_store engine api)
+jot_module(sim PURE TESTING USES base jose contract ledger chain testnet wire disk chain_store engine api lang)
 
 if(NOT JOT_TESTS)  # the next module needs GoogleTest
     return()

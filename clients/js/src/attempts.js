@@ -4,8 +4,8 @@
 /** @import {Accepted, Action, AttemptStore, SubmitOptions, TokenSigner} from "./types.js" */
 import {canonicalJson, hashText, parseJson, toBytes} from "./encoding.js";
 import {InputError, UnconfirmedError, verify} from "./errors.js";
-import {findKnown, findRival} from "./rivals.js";
-import {nowSeconds, sleep} from "./time.js";
+import {findKnown, findRival, hasExpiredFinally, isUnapplied} from "./rivals.js";
+import {sleep} from "./time.js";
 
 /** @typedef {{id: string, seq: number, exp: number, proposed: boolean}} Attempt */
 
@@ -103,7 +103,7 @@ export class AttemptLog {
     let copy; // of a lost attempt, which `jotchain resubmit` may have made
     for (const {id, proposed} of attempts) {
       const found = await findKnown(this.#client, id);
-      if (found && found.status !== "lost")
+      if (found && !isUnapplied(found))
         return {id, private: found.private, ...(proposed && {proposed})};
       if (!attempts.some((own) => own.id === found?.sent_again)) copy ??= found?.sent_again;
     }
@@ -117,7 +117,8 @@ export class AttemptLog {
    */
   async #areExcluded(attempts, next, deadline) {
     for (const attempt of attempts) {
-      if (attempt.seq === next || (attempt.seq > next && attempt.exp < nowSeconds())) continue;
+      if (attempt.seq === next) continue;
+      if (attempt.seq > next && (await hasExpiredFinally(this.#client, attempt))) continue;
       const rival = attempt.seq < next && (await findRival(this.#client, this.#wallet, attempt));
       if (!rival || (!rival.final && Date.now() > deadline)) throw new UnconfirmedError(attempt.id);
       if (!rival.final) return false;

@@ -3,12 +3,13 @@
 /**
  * The one place that decides what has become of a transaction.  While it is "waiting", its actions
  * must not be signed again.  Only a final block refuses it, because another chain can replace any
- * other block, and apply it.
+ * other block, and apply it.  The token of a "dropped" one is still valid, so its actions may be
+ * signed again only with its `seq`.
  * @param {import("./types.js").Transaction} transaction
- * @returns {"waiting" | "saved" | "final" | "refused" | "lost"}
+ * @returns {"waiting" | "saved" | "final" | "refused" | "dropped" | "lost"}
  */
 export function decideOutcome({status, shared, final, receipt}) {
-  if (status !== "in_block") return status === "lost" ? "lost" : "waiting";
+  if (status !== "in_block") return status === "dropped" || status === "lost" ? status : "waiting";
   const isApplied = receipt?.status === 0;
   if (final) return isApplied ? "final" : "refused";
   return isApplied && shared ? "saved" : "waiting";

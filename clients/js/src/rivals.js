@@ -5,8 +5,23 @@
 /** @import {TokenSigner, Transaction} from "./types.js" */
 import {hashText} from "./encoding.js";
 import {isAbsent} from "./errors.js";
+import {nowSeconds} from "./time.js";
 import {isSignedBy, readToken} from "./tokens.js";
 import {apiPath} from "./transport.js";
+
+/** @param {Transaction} transaction */
+export const isUnapplied = ({status}) => status === "dropped" || status === "lost";
+
+/**
+ * The time alone does not show that, because another chain may have an older block with the attempt.
+ * @param {Client} client @param {Attempt} attempt
+ */
+export async function hasExpiredFinally(client, {exp}) {
+  if (exp >= nowSeconds()) return false;
+  const {final} = await client.request("/v1/chain");
+  const {blocks} = await client.request("/v1/blocks", {query: {from: final.height, count: 1}});
+  return blocks[0]?.iat > exp;
+}
 
 /**
  * Returns nothing if the node does not know the transaction, or cannot search for it.

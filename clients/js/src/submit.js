@@ -15,7 +15,7 @@ import {
 } from "./errors.js";
 import {addDeclaredReaders, checkReaders, checkReceiver} from "./readers.js";
 import {omitRepeatedValues} from "./repeated_values.js";
-import {findRival} from "./rivals.js";
+import {findRival, isUnapplied} from "./rivals.js";
 import {READERS, Sealer} from "./schema.js";
 import {CLOCK_TOLERANCE_SECONDS, nowSeconds} from "./time.js";
 import {signingInput} from "./tokens.js";
@@ -118,7 +118,7 @@ export async function sendTransaction(client, signed, disclosures, force, isRepe
     const found = await client.requestShared(apiPath("transactions", id)).catch((cause) => {
       if (!isAbsent(cause)) throw new UnconfirmedError(id, error, resend);
     });
-    if (found && found.status !== "lost") return {id, private: found.private, resend};
+    if (found && !isUnapplied(found)) return {id, private: found.private, resend};
     throw isUncertain ? new UnconfirmedError(id, error, resend) : error;
   }
 }

@@ -77,6 +77,7 @@ export interface components {
             height: components["schemas"]["Height"];
             waiting: components["schemas"]["WaitingTransaction"][];
             refused: components["schemas"]["RefusedTransaction"][];
+            other_results: components["schemas"]["OtherResult"][];
             changes: components["schemas"]["OpenChange"][];
             join_requests: components["schemas"]["JoinRequest"][];
             truncated: boolean;
@@ -1248,7 +1249,7 @@ export interface components {
             miner: boolean;
             /** @description It is a present miner, and ready to mine. */
             mines: boolean;
-            /** @description It is a witness that has been absent for two minutes. */
+            /** @description It is a witness that has been absent or unable to vote for two minutes. */
             missed: boolean;
             name: string;
             organisation?: string;
@@ -1330,8 +1331,11 @@ export interface components {
             newest: components["schemas"]["LostTransaction"][];
         };
         LostTransaction: {
-            /** @enum {string} */
-            status: "lost";
+            /**
+             * @description A dropped transaction can still apply if somebody submits its token.
+             * @enum {string}
+             */
+            status: "dropped" | "lost";
             id: components["schemas"]["Hash"];
             final: boolean;
             /** @description It is absent in the status of the node. */
@@ -1342,6 +1346,7 @@ export interface components {
             reason: string;
             rule?: string;
             name?: components["schemas"]["ErrorCode"];
+            needs_check?: components["schemas"]["NeedsCheck"];
             was_in_block?: components["schemas"]["Height"];
             sent_again?: components["schemas"]["Hash"];
             files?: components["schemas"]["FileCopies"];
@@ -1368,9 +1373,31 @@ export interface components {
             /** @description If this is false, the block may exist only on this node. */
             shared: boolean;
             failure?: components["schemas"]["Failure"];
+            differences?: components["schemas"]["ResultDifferences"];
             files?: components["schemas"]["FileCopies"];
             private?: components["schemas"]["PrivateCopies"];
         };
+        /** @description It is valid, but an earlier transaction has had another outcome, so its keys may now name other records. */
+        NeedsCheck: boolean;
+        OtherResult: {
+            id: components["schemas"]["Hash"];
+            wallet: components["schemas"]["Thumbprint"];
+            action: string;
+            since: components["schemas"]["Time"];
+            differences: components["schemas"]["ResultDifferences"];
+        };
+        /** @description How the result differs from that in a block that another chain has replaced. */
+        ResultDifferences: {
+            collection: string;
+            /** @description It is absent if only the earlier result has the record. */
+            key?: string;
+            /** @description The key that the record had. */
+            earlier_key?: string;
+            /** @description The column whose value differs. */
+            column?: string;
+            value?: unknown;
+            earlier?: unknown;
+        }[];
         MissingValue: {
             /** @enum {string} */
             missing: "deleted" | "not_delivered" | "not_for_you";
@@ -2241,7 +2268,7 @@ export interface components {
         };
         RefusedTransaction: {
             /** @enum {string} */
-            status: "lost" | "in_block";
+            status: "dropped" | "lost" | "in_block";
             id: components["schemas"]["Hash"];
             wallet: components["schemas"]["Thumbprint"];
             name?: string;
@@ -2249,8 +2276,9 @@ export interface components {
             action: string;
             actions: number;
             reason: string;
-            /** @description The name of the rule that a lost transaction breaks. */
+            /** @description The name of the rule that a dropped or lost transaction breaks. */
             code?: string;
+            needs_check?: components["schemas"]["NeedsCheck"];
             /** @description Up to 8 records that its arguments name. A key is empty if the contract would have chosen it. */
             records?: components["schemas"]["RecordKey"][];
             since: components["schemas"]["Time"];
@@ -3146,7 +3174,7 @@ export interface components {
             id: components["schemas"]["Hash"];
             wallet: components["schemas"]["Thumbprint"];
             /** @enum {string} */
-            status: "pending" | "in_block" | "lost";
+            status: "pending" | "in_block" | "dropped" | "lost";
             final: boolean;
             height?: components["schemas"]["Height"];
             refusal?: string;
@@ -3691,6 +3719,9 @@ export type LostSummary = components['schemas']['LostSummary'];
 export type LostTransaction = components['schemas']['LostTransaction'];
 export type MemberDeletions = components['schemas']['MemberDeletions'];
 export type MinedTransaction = components['schemas']['MinedTransaction'];
+export type NeedsCheck = components['schemas']['NeedsCheck'];
+export type OtherResult = components['schemas']['OtherResult'];
+export type ResultDifferences = components['schemas']['ResultDifferences'];
 export type MissingValue = components['schemas']['MissingValue'];
 export type Welcome = components['schemas']['Welcome'];
 export type TorrentList = components['schemas']['TorrentList'];

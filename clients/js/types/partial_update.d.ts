@@ -24,7 +24,7 @@ export declare function prepareUpdate(client: Client, collection: string, key: s
 export declare function updateRecord(client: Client, collection: string, key: string, changes: Members, options?: {
     reason?: string;
 } & Omit<SubmitOptions, "idempotencyKey"> & FollowOptions): Promise<Pick<{
-    status: "lost";
+    status: "dropped" | "lost";
     id: import("../types/api.js").components["schemas"]["Hash"];
     final: boolean;
     token?: import("../types/api.js").components["schemas"]["Token"];
@@ -34,6 +34,7 @@ export declare function updateRecord(client: Client, collection: string, key: st
     reason: string;
     rule?: string;
     name?: import("../types/api.js").components["schemas"]["ErrorCode"];
+    needs_check?: import("../types/api.js").components["schemas"]["NeedsCheck"];
     was_in_block?: import("../types/api.js").components["schemas"]["Height"];
     sent_again?: import("../types/api.js").components["schemas"]["Hash"];
     files?: import("../types/api.js").components["schemas"]["FileCopies"];
@@ -51,6 +52,7 @@ export declare function updateRecord(client: Client, collection: string, key: st
     receipt: import("../types/api.js").components["schemas"]["Receipt"];
     shared: boolean;
     failure?: import("../types/api.js").components["schemas"]["Failure"];
+    differences?: import("../types/api.js").components["schemas"]["ResultDifferences"];
     files?: import("../types/api.js").components["schemas"]["FileCopies"];
     private?: import("../types/api.js").components["schemas"]["PrivateCopies"];
 } | {
@@ -73,10 +75,11 @@ export declare function updateRecord(client: Client, collection: string, key: st
     receipt: import("../types/api.js").components["schemas"]["Receipt"];
     shared: boolean;
     failure?: import("../types/api.js").components["schemas"]["Failure"];
+    differences?: import("../types/api.js").components["schemas"]["ResultDifferences"];
     files?: import("../types/api.js").components["schemas"]["FileCopies"];
     private?: import("../types/api.js").components["schemas"]["PrivateCopies"];
 }, "status"> & Omit<{
-    status: "lost";
+    status: "dropped" | "lost";
     id: import("../types/api.js").components["schemas"]["Hash"];
     final: boolean;
     token?: import("../types/api.js").components["schemas"]["Token"];
@@ -86,6 +89,7 @@ export declare function updateRecord(client: Client, collection: string, key: st
     reason: string;
     rule?: string;
     name?: import("../types/api.js").components["schemas"]["ErrorCode"];
+    needs_check?: import("../types/api.js").components["schemas"]["NeedsCheck"];
     was_in_block?: import("../types/api.js").components["schemas"]["Height"];
     sent_again?: import("../types/api.js").components["schemas"]["Hash"];
     files?: import("../types/api.js").components["schemas"]["FileCopies"];

@@ -383,11 +383,11 @@ export type CodedText = Api.CodedText;
 export type ChangeWarning = Api.ChangeWarning;
 /** A view that calls for attention, and the number of its records. */
 export type WaitingView = Api.WaitingView;
-export type Attention = Pick<Api.Attention, "height"> & {
+export type Attention = Pick<Api.Attention, "height" | "other_results"> & {
     truncated?: boolean;
     changes: OpenChange[];
     waiting: (OpenTransaction & Pick<Api.WaitingTransaction, "expires">)[];
-    refused: (OpenTransaction & Pick<Api.RefusedTransaction, "reason" | "since" | "height" | "code" | "records">)[];
+    refused: (OpenTransaction & Pick<Api.RefusedTransaction, "reason" | "since" | "height" | "code" | "needs_check" | "records">)[];
     /** These are statements of the node.  Show an admin the result of `readJoinRequest`. */
     join_requests: JoinRequest[];
 };

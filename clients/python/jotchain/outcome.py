@@ -2,14 +2,14 @@
 """The one place that decides what has become of a transaction."""
 from typing import Any, Literal
 
-Outcome = Literal["waiting", "saved", "final", "refused", "lost"]
+Outcome = Literal["waiting", "saved", "final", "refused", "dropped", "lost"]
 
 
 def decide_outcome(transaction: dict[str, Any]) -> Outcome:
     """While a transaction is "waiting", its actions must not be signed again.  Only a final block refuses it, because
     another chain can replace any other block, and apply it."""
     if transaction["status"] != "in_block":
-        return "lost" if transaction["status"] == "lost" else "waiting"
+        return transaction["status"] if transaction["status"] in ("dropped", "lost") else "waiting"
     is_applied = transaction["receipt"]["status"] == 0
     if transaction["final"]:
         return "final" if is_applied else "refused"

@@ -74,7 +74,7 @@ class Submission:
     def _find_accepted(self, attempts: list[Attempt]) -> Document | None:
         copies = set()  # of lost attempts, which `jotchain resubmit` may have made
         for found in filter(None, (self._find_known(attempt["id"]) for attempt in attempts)):
-            if found["status"] != "lost":
+            if found["status"] not in ("dropped", "lost"):
                 return {name: found[name] for name in ("id", "status", "private") if name in found}
             copies.add(found.get("sent_again"))
         if others := copies - {None, *(attempt["id"] for attempt in attempts)}:
@@ -90,11 +90,18 @@ class Submission:
         has_number = (claims.get("aud"), claims.get("seq")) == (self._client.network_id(), attempt["seq"])
         return found if has_number and is_signed_by(self._wallet.jwk, text, signature) else None
 
+    def _has_expired_finally(self, attempt: Attempt) -> bool:
+        """The time alone does not show that, because another chain may have an older block with the attempt."""
+        if attempt["exp"] >= time.time():
+            return False
+        query = {"from": self._client.request("/v1/chain")["final"]["height"], "count": 1}
+        return any(block["iat"] > attempt["exp"] for block in self._client.request("/v1/blocks", query)["blocks"])
+
     def _is_excluded(self, attempt: Attempt, member: Document) -> bool:
         """Returns whether the attempt cannot apply together with the wallet's next transaction, or False if that will
         be known soon.  The attempt may be waiting on another node."""
         seq = member["next_seq"]
-        if attempt["seq"] == seq or (attempt["seq"] > seq and attempt["exp"] < time.time()):
+        if attempt["seq"] == seq or (attempt["seq"] > seq and self._has_expired_finally(attempt)):
             return True
         rival = self._find_rival(attempt, member) if attempt["seq"] < seq else None
         if rival and rival["final"]:

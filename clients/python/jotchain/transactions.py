@@ -72,7 +72,7 @@ def send_transaction(client, token, disclosures, force=False):
         if is_uncertain or error.code == "seq_used" or (error.status == 503 and "rule" not in error.problem):
             try:
                 found = client.request_shared(api_path("transactions", transaction_id))
-                if found["status"] != "lost":
+                if found["status"] not in ("dropped", "lost"):
                     return found
             except JotchainError as cause:
                 is_uncertain = is_uncertain or not cause.is_absent

@@ -3,9 +3,9 @@
 
 namespace programs {
 
-// Exit codes of jotchain: 0 success; 1 a rule or a contract refused the request, it was not
-// confirmed in time, or `status`, `verify` or `config check` found a problem; 2 wrong usage or a
-// mistake in the configuration; 3 the machine failed.
+// Exit codes of jotchain: 0 success; 1 a rule or a contract refused the request, or `status`,
+// `verify` or `config check` found a problem; 2 wrong usage or a mistake in the configuration; 3
+// the machine failed; 4 the outcome of a transaction is unknown.
 
 /// Ends the program with this exit code.  The command has already printed the reason.
 struct ExitCode {

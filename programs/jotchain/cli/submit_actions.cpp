@@ -8,7 +8,7 @@
 #include "client/changes/rule_changes.hpp"
 #include "client/client.hpp"
 #include "client/open_changes.hpp"
-#include "client/transactions.hpp"
+#include "client/submitting/writing.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
@@ -41,10 +41,20 @@ bool submit_actions(const cli::CommonOptions& common, jose::Signer& signer,
                     std::vector<Json> actions, const WaitOptions& options,
                     const std::string& idempotency_key) {
     const auto& node = common.node();
-    const auto submitted =
-        submit_or_propose(signer, node, std::move(actions), {}, idempotency_key, common.force);
+    auto begin = steady_clock::now();
+    const auto on_accepted = [&](const Submission& accepted) {
+        if (!common.json) print("accepted " + accepted.id);
+        begin = steady_clock::now();
+    };
+    const auto [submitted, found] = write_actions(signer, node, std::move(actions),
+                                                  {.idempotency_key = idempotency_key,
+                                                   .force = common.force,
+                                                   .no_wait = options.no_wait,
+                                                   .block_seconds = options.block_seconds,
+                                                   .final_seconds = options.final_seconds,
+                                                   .awaits_repair = options.final,
+                                                   .on_accepted = on_accepted});
     const auto& id = submitted.id;
-    if (!common.json) print("accepted " + id);
     if (options.no_wait) {
         if (common.json)
             print_json(submitted.answer);
@@ -54,11 +64,9 @@ bool submit_actions(const cli::CommonOptions& common, jose::Signer& signer,
             print_error(describe_private_copies(submitted.answer));
         return false;
     }
-    const auto begin = steady_clock::now();
     const auto elapsed = [begin] {
         return std::to_string((steady_clock::now() - begin) / 1s) + " s";
     };
-    auto found = wait_until_saved(node, id, options.block_seconds);
     if (!common.json) {
         print("in block " + std::to_string(number_of(found, "height")) + " after " + elapsed());
         for (const Json& event : list_of(member_of(found, "receipt"), "events"))
@@ -70,8 +78,6 @@ bool submit_actions(const cli::CommonOptions& common, jose::Signer& signer,
                       ? "files: saved on a second node"
                       : "files: only on this node so far; see `jotchain status`");
     }
-    if (options.final)
-        found = wait_until_final(node, found, options.final_seconds, common.json ? nullptr : print);
     // Scripts read the last line of stdout, so only --final adds one.
     if (!common.json && flag_of(found, "final"))
         (options.final ? print : print_error)("final after " + elapsed());

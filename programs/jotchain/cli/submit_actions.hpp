@@ -19,8 +19,8 @@ inline constexpr const char* kForceHelp =
 struct WaitOptions {
     bool no_wait = false;
     int block_seconds = client::kBlockWaitSeconds;  // until it is in a block
-    bool final = false;                             // wait for finality even if it is late
-    int final_seconds = 600;
+    bool final = false;  // report finality on stdout, and wait for it after a repair too
+    int final_seconds = client::kFinalWaitSeconds;
     base::Json::Array shown_warnings = {};  // which the report of a proposal does not repeat
 };
 

@@ -152,8 +152,7 @@ class DevSession {
         const auto wallet = node.get("/v1/wallets/" + founder.id);
         for (const auto& role : texts_of(wallet, "roles")) roles.erase(role);
         if (roles.empty() || wallet.find("organisation")) return;  // its manager decides
-        const auto given =
-            submit_or_propose(*signer_, node, {give_roles_action(founder.id, roles)});
+        const auto given = sign_and_submit(*signer_, node, {give_roles_action(founder.id, roles)});
         wait_for_block(node, given.id, kBlockSeconds);
         log_.write("roles", "the wallet " + founder.name + " can now read private values with " +
                                 join({roles.begin(), roles.end()}));
@@ -181,7 +180,7 @@ class DevSession {
                                     ? ""
                                     : " To begin without records, restart `jotchain dev`.")};
         const auto id =
-            submit_or_propose(*signer_, node, upload_contract(node, *signer_, source, contract)).id;
+            sign_and_submit(*signer_, node, upload_contract(node, *signer_, source, contract)).id;
         for (const auto& action : source.contract.actions)
             report_registration(source, action.name, version, id, begin);
         return true;

@@ -74,10 +74,12 @@ engine::Options Loop::engine_options() {
     to.pauses.set(Pause::unvalidated_history, true);
     to.pauses.set(Pause::second_copy, second_copy_.exists());
     to.wallet_key = key;
+    KnownPeers known_peers{node_.dir};
+    known_peers.load();
     if (key)
         to.site = engine::SiteIdentity{*key, JOT_VERSION,
                                        options.announce.empty() ? "" : options.announce.front(),
-                                       find_tunnel_origin(options)};
+                                       find_tunnel_origin(options), known_peers.list_absences()};
     to.verifiers = &verifiers_;
     to.alone = options.alone;
     to.is_only_member = options.only_member;
@@ -187,7 +189,7 @@ void Loop::serve() {
                         "same wallet. Stop that node, and run `jotchain resume`.",
                         Json::object(), logging::Level::warning);
     share_bases();
-    const auto restore_transaction = [this](engine::TransactionRestored event) {
+    const auto restore_transaction = [this](engine::Event event) {
         driver_.handle(std::move(event));
         note_progress();
     };
@@ -585,7 +587,7 @@ void Loop::apply(const engine::SendSiteMessage& message) {
 
 void Loop::apply(engine::PublishView what) {
     pending_file_.update(what.view);
-    lost_file_.update(what.view->lost);
+    lost_file_.update(*what.view);
     abandoned_file_.update(what.view->lost);
     storage_.set_final(what.view->final);
     if (action_log_) action_log_->report_blocks(*node_.api.view()->tip, *what.view->tip);

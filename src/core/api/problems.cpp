@@ -58,8 +58,8 @@ std::vector<ProblemType> list_problem_types() {
     types.insert(types.end(), {kSignOnOff, kSignOnRefused, kSignOnUnavailable, kSessionEnded,
                                kConfirmationNeeded});
     types.insert(types.end(), {kKeyUnconfirmed, kAccountsUnavailable, kPrivateMember});
-    types.insert(types.end(),
-                 {kInvalidField, kStaleRevision, kIdempotencyKeyReused, kOutcomeUnknown});
+    types.insert(types.end(), {kInvalidField, kStaleRevision, kIdempotencyKeyReused,
+                               kOutcomeUnknown, kReadNotFinal});
     for (const auto& [status, code] : kCodesByStatus) types.push_back({code, status, {}});
     for (const auto& rule : base::all_rules()) types.push_back(problem_type_of(rule));
     return types;

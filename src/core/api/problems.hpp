@@ -51,6 +51,7 @@ inline constexpr ProblemType kStaleRevision{"stale_revision", 412, "The record h
 inline constexpr ProblemType kIdempotencyKeyReused{"idempotency_key_reused", 422,
                                                    "The key belongs to another request"};
 inline constexpr ProblemType kOutcomeUnknown{"outcome_unknown", 503, "The write is not final"};
+inline constexpr ProblemType kReadNotFinal{"read_not_final", 503, "The data is not final"};
 inline constexpr ProblemType kSignOnOff{"sign_on_off", 404, "The node has no single sign-on"};
 inline constexpr ProblemType kSignOnRefused{"sign_on_refused", 403, "Refused by single sign-on"};
 inline constexpr ProblemType kSignOnUnavailable{"sign_on_unavailable", 503, "Service Unavailable"};

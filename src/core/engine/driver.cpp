@@ -186,14 +186,13 @@ std::optional<std::int64_t> Driver::wait_ms() {
         wait = std::min(wait.value_or(left), left);
     };
     if (engine_.has_gossip()) wake_at(next_gossip_ms_);
-    if (held_draft_) wake_at(pace_.due_ms(pace_ms_));
+    if (held_draft_) wake_at(pace_.due_ms());
     return wait;
 }
 
 void Driver::request_draft(RequestDraft request) {
-    pace_ms_ = request.pace_ms;
     held_draft_.reset();
-    if (pace_ms_ > 0 && host_.steady_ms() < pace_.due_ms(pace_ms_))
+    if (request.is_follow_up && host_.steady_ms() < pace_.due_ms())
         held_draft_ = request;
     else
         host_.apply(request);
@@ -210,7 +209,7 @@ void Driver::apply(Effects effects) {
                        [this](RequestDraft& request) { request_draft(request); },
                        [this](StartMining& start) {
                            if (start.draft.is_follow_up)
-                               pace_.add_block(start.draft.entries, pace_ms_, host_.steady_ms());
+                               pace_.add_block(start.draft.entries, host_.steady_ms());
                            host_.apply(std::move(start));
                        },
                        [this](SetPeerWallet& change) {

@@ -131,7 +131,6 @@ class Driver {
     Host& host_;
     std::int64_t next_gossip_ms_ = 0;
     FollowUpPace pace_;
-    std::int64_t pace_ms_ = 0;  // of the last request
     std::optional<RequestDraft> held_draft_;
     Effects held_;
     std::size_t held_count_ = 0;      // of their transactions

@@ -25,7 +25,7 @@ Engine::Engine(Options options, chain::ValidBlockPtr genesis)
       pauses_{std::move(options.pauses)},
       files_{options.saved ? Files{*options.saved} : Files{}},
       connections_{context_, sync_, relay_, files_, options.wallet_key},
-      transactions_{context_, connections_, options.unfinal_bytes_max},
+      transactions_{context_, connections_, options.unfinal_bytes_max, options.exchange},
       private_values_{context_, connections_, transactions_.pool(), clock_, options.exchange},
       submissions_{context_, transactions_, private_values_, clock_},
       roll_call_{context_, connections_, private_values_, options.site},
@@ -113,6 +113,7 @@ void Engine::dispatch(Event event) {
         [this](SiteMessage& message) { roll_call_.on(message); },
         [this](TokenSubmitted& submitted) { submissions_.on(submitted); },
         [this](TransactionRestored& restored) { transactions_.on(restored); },
+        [this](ResultsRestored& restored) { transactions_.on(std::move(restored)); },
         [this](DraftAllowed& allowed) {
             transactions_.allow_deferring(false);
             updates_.on(allowed);

@@ -98,12 +98,16 @@ struct FileEnd {
 struct BlockRestored {
     chain::Block block;
 };
-/// The node has read a transaction that was pending or lost when it stopped, at start.
+/// The node has read a transaction that was pending or dropped when it stopped, at start.
 struct TransactionRestored {
     std::string token;
     bool was_lost = false;
     std::optional<base::Height> height = std::nullopt;  // see LostTransaction::height
     bool is_abandoned = false;  // its chain was left for a pinned one, so its age does not matter
+};
+/// The node has read what View::changed had when it stopped, at start.
+struct ResultsRestored {
+    ChangedList results;
 };
 /// The node seeds these segments, which were finished at Options::saved.  The engine offers them
 /// to peers without reading them.  The event may come at any time, and more than once.
@@ -138,12 +142,12 @@ struct SnapshotsShared {
 struct ClockConfirmed {};
 /// Happens once per second.
 struct Tick {};
-using Event =
-    std::variant<TokenSubmitted, BlockMined, VoteSigned, LinkSigned, PeerMessage,
-                 wire::MessageProgress, InvalidMessage, PeerUp, PeerDown, DownloadProgress,
-                 DownloadFailed, FileBlock, FileEnd, BlockRestored, TransactionRestored,
-                 SegmentsRestored, BlockSaved, PauseChanged, ExportRequested, DraftAllowed,
-                 SnapshotsShared, BlockForwarded, ClockConfirmed, NoteSigned, SiteMessage, Tick>;
+using Event = std::variant<TokenSubmitted, BlockMined, VoteSigned, LinkSigned, PeerMessage,
+                           wire::MessageProgress, InvalidMessage, PeerUp, PeerDown,
+                           DownloadProgress, DownloadFailed, FileBlock, FileEnd, BlockRestored,
+                           TransactionRestored, ResultsRestored, SegmentsRestored, BlockSaved,
+                           PauseChanged, ExportRequested, DraftAllowed, SnapshotsShared,
+                           BlockForwarded, ClockConfirmed, NoteSigned, SiteMessage, Tick>;
 
 // Answers to requests.
 
@@ -222,7 +226,7 @@ struct RequestDraft {
     bool new_tip = false;               // true: the miner has nothing useful to do until then
     std::int64_t gas = 0;               // of the transactions that the draft could contain
     std::int64_t interval_seconds = 0;  // between blocks
-    std::int64_t pace_ms = 0;           // for a follow-up block: see FollowUpPace
+    bool is_follow_up = false;          // see FollowUpPace
 };
 /// Search for a nonce for this draft instead of the previous one.
 struct StartMining {

@@ -12,6 +12,7 @@
 #include "chain/chain.hpp"
 #include "engine/pauses.hpp"
 #include "engine/sites/site_table.hpp"
+#include "engine/transactions/changed_results.hpp"
 #include "engine/transactions/lost_transactions.hpp"
 #include "wire/messages.hpp"
 
@@ -80,6 +81,7 @@ struct View {
     base::Time pending_since;
     ledger::Trie<std::int64_t> next_seq;  // of wallets with pending transactions, by wallet id
     std::shared_ptr<const LostList> lost = std::make_shared<const LostList>();
+    std::shared_ptr<const ChangedList> changed = std::make_shared<const ChangedList>();
     std::int64_t unfinal_bytes = 0;  // see UnfinalMemory
     bool is_unfinal_memory_full = false;
 
@@ -133,5 +135,17 @@ struct View {
     /// The node adds this before its API gets the view.  It is shared, and has its own lock.
     std::shared_ptr<private_data::Acceptances> acceptances;
 };
+
+/// Returns the tokens of the pending transactions in the order of their arrival.
+inline std::vector<std::string> list_pending_tokens(const View& view) {
+    std::map<std::uint64_t, const std::string*> by_arrival;
+    view.pending.for_each([&](const base::Hash&, const PendingTransaction& pending) {
+        by_arrival.emplace(pending.arrival, &pending.token);
+    });
+    std::vector<std::string> tokens;
+    tokens.reserve(by_arrival.size());
+    for (const auto& [arrival, token] : by_arrival) tokens.push_back(*token);
+    return tokens;
+}
 
 }  // namespace engine

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/waits.hpp"
 #include "contract/values.hpp"
 
 namespace private_data {
@@ -57,7 +58,7 @@ bool is_confirmed_by_member(const ledger::Wallet& own, base::Time started,
             std::ranges::includes(readable_collections(member), readable_collections(own));
         return entry.second.has_our_tip &&
                (member.has_role("witness") || reads_the_same ||
-                situation.now.seconds >= started.seconds + kCatchUpSeconds);
+                base::seconds_since(started, situation.now) >= kCatchUpSeconds);
     });
 }
 
@@ -315,7 +316,7 @@ void Exchange::request_missing(const Situation& situation) {
         for (const auto& [id, member] : situation.members) {
             const auto& peer = peers_[id];
             const bool is_silent = peer.open_gets == kOpenGetsMax &&
-                                   situation.now.seconds > peer.last_answer.seconds + 2;
+                                   base::seconds_since(peer.last_answer, situation.now) > 2;
             if (is_silent) continue;
             peers.push_back(id);
             if (may_read(*member.wallet, value)) readers.push_back(id);
@@ -421,7 +422,7 @@ void Exchange::update_peers(const Situation& situation) {
         const bool is_new = knows_wallets && !peer.sent_height;
         const bool is_idle = peer.open_puts + peer.open_gets == 0 && peer.askers.empty();
         if (is_new || is_idle ||
-            situation.now.seconds > peer.last_answer.seconds + kAnswerSeconds) {
+            base::seconds_since(peer.last_answer, situation.now) > kAnswerSeconds) {
             peer.open_puts = peer.open_gets = 0;
             peer.askers.clear();
             peer.last_answer = situation.now;
@@ -528,11 +529,13 @@ Output Exchange::finish(const Situation& situation) {
     std::erase_if(submissions_, [&](const Submission& submission) {
         auto answer = submission.answer;
         answer.is_saved = true;
+        const bool waits =
+            base::is_waiting_until(submission.deadline, kHandOverSeconds, situation.now);
         for (const auto& id : submission.ids)
             if (const auto stored = values_.find(id); stored && stored->is_only_here) {
-                if (!stored->copy && situation.now < submission.deadline) return false;
+                if (!stored->copy && waits) return false;
                 answer.is_saved = false;
-                if (situation.now >= submission.deadline) break;
+                if (!waits) break;
             }
         output_.answers.push_back(answer);
         return true;

@@ -81,6 +81,10 @@ class Exchange {
     void read_new_blocks(const Situation& situation);
 
     [[nodiscard]] std::shared_ptr<const Snapshot> snapshot() const { return snapshot_; }
+    /// Also works before there is a snapshot.
+    [[nodiscard]] std::optional<std::string> read_disclosure(const ValueId& id) const {
+        return store_.items().read_disclosure(id);
+    }
     /// Returns null if the key of this node is not that of a wallet.
     [[nodiscard]] std::shared_ptr<const ledger::Wallet> own_wallet(
         const Situation& situation) const;

@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "base/id.hpp"
+#include "base/waits.hpp"
 
 namespace private_data {
 
@@ -19,7 +20,9 @@ class KeeperRefusals {
     void clear() { *this = {}; }
 
     [[nodiscard]] bool is_full() const { return count_ >= kFull; }
-    [[nodiscard]] bool pauses(base::Time now) const { return now < paused_until_; }
+    [[nodiscard]] bool pauses(base::Time now) const {
+        return base::is_waiting_until(paused_until_, 2 << kDoublingsMax, now);
+    }
 
   private:
     static constexpr int kFull = 3;

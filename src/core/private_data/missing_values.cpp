@@ -95,6 +95,11 @@ const ValueId* MissingValues::first_due(base::Time now) const {
 
 std::vector<ValueId> MissingValues::take_due(base::Time now) {
     constexpr int kDoublingsMax = 7;
+    // The clock was set back.
+    while (!queue_.empty() && queue_.rbegin()->first.seconds > now.seconds + (2 << kDoublingsMax)) {
+        const auto id = queue_.extract(std::prev(queue_.end())).value().second;
+        queue_.emplace(missing_.at(id).due = now, id);
+    }
     std::vector<ValueId> ids;
     while (ids.size() < wire::kPrivateItemsMax && first_due(now)) {
         const auto id = queue_.begin()->second;

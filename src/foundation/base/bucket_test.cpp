@@ -3,8 +3,6 @@
 
 #include <gtest/gtest.h>
 
-#include "base/buckets.hpp"
-
 namespace base {
 
 TEST(Bucket, starts_full_and_then_allows_only_its_rate) {

@@ -22,7 +22,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/buckets.hpp"
+#include "base/bucket.hpp"
 #include "http/addresses.hpp"
 #include "http/connection_slots.hpp"
 #include "http/http_reader_boost.hpp"

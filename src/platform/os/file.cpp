@@ -66,10 +66,18 @@ bool File::reserve(std::uint64_t bytes) const {
            (errno != ENOSPC && errno != EDQUOT);
 }
 
+bool File::try_lock(LockMode mode) const {
+    return ::flock(descriptor_, (mode == LockMode::shared ? LOCK_SH : LOCK_EX) | LOCK_NB) == 0;
+}
+
+void File::lock(LockMode mode) const {
+    while (::flock(descriptor_, mode == LockMode::shared ? LOCK_SH : LOCK_EX) != 0)
+        if (errno != EINTR) throw_errno("Cannot lock a file");
+}
+
 File lock_directory(const std::filesystem::path& folder, LockMode mode) {
     File file{folder, O_RDONLY | O_DIRECTORY};
-    while (::flock(file.descriptor(), mode == LockMode::shared ? LOCK_SH : LOCK_EX) != 0)
-        if (errno != EINTR) throw_errno(folder);
+    file.lock(mode);
     return file;
 }
 

@@ -13,6 +13,8 @@ namespace os {
 /// Throws std::system_error with the current `errno`.
 [[noreturn]] void throw_errno(const std::string& what);
 
+enum class LockMode : std::uint8_t { shared, exclusive };
+
 /// Owns a descriptor, and closes it.  Child processes inherit no file that it opens.
 class File {
   public:
@@ -41,6 +43,11 @@ class File {
     [[nodiscard]] bool sync_data() const;
     [[nodiscard]] bool sync_file_system() const;
 
+    /// Waits for the lock, which ends when the file is closed.  Throws std::system_error.
+    void lock(LockMode mode) const;
+    /// Returns false if another process has a lock that conflicts.
+    [[nodiscard]] bool try_lock(LockMode mode) const;
+
     /// Allocates the space for this size, and leaves the size as it is.  Returns false if the disk
     /// is full.  It does nothing on a file system that cannot allocate in advance.
     bool reserve(std::uint64_t bytes) const;
@@ -49,7 +56,6 @@ class File {
     int descriptor_ = -1;
 };
 
-enum class LockMode : std::uint8_t { shared, exclusive };
 /// Waits for a lock on a directory, which ends with the result.  Throws std::system_error.
 [[nodiscard]] File lock_directory(const std::filesystem::path& folder, LockMode mode);
 

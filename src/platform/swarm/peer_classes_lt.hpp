@@ -7,7 +7,7 @@
 
 #include <libtorrent/fwd.hpp>
 
-#include "base/buckets.hpp"
+#include "base/bucket.hpp"
 #include "wire/peer_limits.hpp"
 
 namespace swarm {

@@ -7,7 +7,7 @@
 #include <set>
 #include <string>
 
-#include "base/buckets.hpp"
+#include "base/bucket.hpp"
 #include "wire/peer_limits.hpp"
 #include "wire/swarm.hpp"
 

@@ -11,7 +11,7 @@
 
 #include "api/request.hpp"
 #include "api/services/account_endpoints.hpp"
-#include "base/buckets.hpp"
+#include "base/bucket.hpp"
 #include "http/http_server.hpp"
 #include "os/job_queue.hpp"
 #include "service_accounts/node_access.hpp"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sign_on/provider_health.hpp"
+#include "base/waits.hpp"
 
 #include <utility>
 
@@ -37,7 +38,10 @@ std::string ProviderHealth::find_problem(base::Time now) const {
     const std::scoped_lock lock{mutex_};
     if (!failed_check_.empty()) return failed_check_;
     if (!mistake_.empty()) return mistake_;
-    return outage_.failures >= kOutageFailures && now < outage_.until ? outage_.reason : "";
+    return outage_.failures >= kOutageFailures &&
+                   base::is_waiting_until(outage_.until, kOutageSeconds, now)
+               ? outage_.reason
+               : "";
 }
 
 }  // namespace sign_on

@@ -11,7 +11,7 @@
 #include "certificates/publication.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
-#include "client/transactions.hpp"
+#include "client/submitting/writing.hpp"
 #include "jose/jws.hpp"
 
 namespace certificates {
@@ -69,8 +69,9 @@ std::vector<base::Json> list_due_records(const std::vector<Site>& sites,
 
 void record_publication(const Node& node, jose::Signer& wallet, const base::Json& action) {
     try {
-        const auto submission = submit_or_propose(wallet, node, {action});
-        wait_until_saved(node, submission.id, kBlockWaitSeconds);
+        client::write_actions(wallet, node, {action});
+    } catch (const client::UnknownOutcomeError& why) {
+        throw client::UnknownOutcomeError{std::string{"The site is written. "} + why.what()};
     } catch (const RefusedError& why) {
         throw RefusedError{
             std::string{"The site is written, but the ledger does not say so yet. "} + why.what() +

@@ -70,8 +70,9 @@ Json read_reply(const http::HttpReply& reply) {
 }
 
 void throw_unconfirmed(const std::string& id, const std::string& why) {
-    throw RefusedError{why + " Transaction " + id + " may have applied, or may still apply. Run " +
-                       "`jotchain tx " + id + "` before you submit its actions again."};
+    throw UnknownOutcomeError{why + " Transaction " + id +
+                              " may have applied, or may still apply. Run " + "`jotchain tx " + id +
+                              "` before you submit its actions again."};
 }
 
 Json acceptance_of(const Json& transaction) {
@@ -107,7 +108,8 @@ http::HttpReply post_transaction(const Node& node, std::string_view token, bool 
     try {
         const auto found = node.send_with_retries("GET", "/v1/transactions/" + id);
         const bool is_unknown = is_absent(found) || has_code(found, "not_indexed") ||
-                                text_in_reply(found, "status") == "lost";
+                                text_in_reply(found, "status") == "lost" ||
+                                text_in_reply(found, "status") == "dropped";
         if (!is_unknown)
             return {202, "application/json", base::write_json(acceptance_of(read_reply(found)))};
         if (is_refused) return reply;

@@ -20,6 +20,12 @@ class NeedsApprovalError : public RefusedError {
     using RefusedError::RefusedError;
 };
 
+/// A transaction has neither applied nor failed for good, and may still do either.  Exit code 4.
+class UnknownOutcomeError : public RefusedError {
+  public:
+    using RefusedError::RefusedError;
+};
+
 /// The user called the program in a wrong way.  Exit code 2.
 class UsageError : public std::runtime_error {
   public:

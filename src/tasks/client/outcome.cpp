@@ -7,6 +7,7 @@ namespace client {
 
 Outcome decide_outcome(const base::Json& transaction) {
     const auto status = text_of(transaction, "status");
+    if (status == "dropped") return Outcome::dropped;
     if (status != "in_block") return status == "lost" ? Outcome::lost : Outcome::waiting;
     const bool is_applied = number_of(member_of(transaction, "receipt"), "status") == 0;
     if (flag_of(transaction, "final")) return is_applied ? Outcome::final : Outcome::refused;

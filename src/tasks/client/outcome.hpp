@@ -14,6 +14,7 @@ enum class Outcome : std::uint8_t {
     final,    // applied in a final block
     /// By a final block.  Another chain can replace any other block, and apply the transaction.
     refused,
+    dropped,  // no longer pending, but its token is valid: sign again only with its number
     lost,
 };
 

@@ -17,6 +17,7 @@
 #include "client/node.hpp"
 #include "client/node_reply.hpp"
 #include "client/organisations/value_readers.hpp"
+#include "client/outcome.hpp"
 #include "client/sealing.hpp"
 #include "client/submitting/repeated_values.hpp"
 #include "client/transactions.hpp"
@@ -48,23 +49,23 @@ void confirm_sign_offs(jose::Signer& signer, const std::vector<std::string>& sig
 
 class Submitter {
   public:
-    Submitter(jose::Signer& signer, Node node, std::vector<Json> actions,
-              std::vector<contract::Disclosure> disclosures)
+    Submitter(jose::Signer& signer, Node node, std::vector<Json> actions, SigningOptions options,
+              std::vector<contract::Disclosure> disclosures = {})
         : signer_{signer},
           node_{std::move(node)},
           actions_(std::move(actions)),
-          disclosures_{std::move(disclosures)} {}
-
-    void use_key(const std::string& key) {
-        log_.emplace(network_.hex(), text_of(request_wallet(), "id"), key, actions_);
+          disclosures_{std::move(disclosures)},
+          options_{std::move(options)} {
+        if (const auto& key = options_.idempotency_key; !key.empty())
+            log_.emplace(network_.hex(), text_of(request_wallet(), "id"), key, actions_);
     }
 
-    void force() { force_ = true; }
     void end_payload_with(std::string whitespace) { whitespace_ = std::move(whitespace); }
 
-    Submission submit(bool may_propose) {
+    Submission submit() {
         for (;; node_.clock().sleep_for(std::chrono::milliseconds{50})) {
-            const auto attempts = log_ ? log_->read() : std::vector<SignedAttempt>{};
+            auto attempts = log_ ? log_->read() : std::vector<SignedAttempt>{};
+            if (options_.earlier) attempts.push_back(*options_.earlier);
             // An attempt that arrives after this request has this number, or the search finds it.
             const auto wallet = request_wallet();
             wallet_ = text_of(wallet, "id");
@@ -75,7 +76,7 @@ class Submitter {
             try {
                 if (auto sent = send(wallet, seq)) return std::move(*sent);
             } catch (const NeedsApprovalError&) {
-                if (!may_propose || is_proposal_) throw;
+                if (!options_.may_propose || is_proposal_) throw;
                 propose();
                 if (auto sent = send(wallet, seq)) return std::move(*sent);
             }
@@ -88,22 +89,14 @@ class Submitter {
     }
     [[nodiscard]] bool has_time() const { return node_.clock().steady_now() < deadline_; }
 
-    /// `name` is an id or WALLET@SEQ.  Returns nothing if the node does not know the transaction,
-    /// or cannot search for it.
-    [[nodiscard]] std::optional<Json> find_known(const std::string& name) const {
-        const auto reply = node_.send_with_retries("GET", "/v1/transactions/" + name);
-        if (is_absent(reply) || has_code(reply, "not_indexed") || has_code(reply, "bad_hex"))
-            return std::nullopt;
-        return read_reply(reply);
-    }
-
     std::optional<Submission> find_accepted(const std::vector<SignedAttempt>& attempts) const {
         std::set<std::string> copies;  // of lost attempts, which `jotchain resubmit` may have made
         for (const auto& attempt : attempts) {
             const auto found =
-                excluded_.contains(attempt.id) ? std::nullopt : find_known(attempt.id);
+                excluded_.contains(attempt.id) ? std::nullopt : find_transaction(node_, attempt.id);
             if (!found) continue;
-            if (text_of(*found, "status") != "lost")
+            if (const auto outcome = decide_outcome(*found);
+                outcome != Outcome::lost && outcome != Outcome::dropped)
                 return describe(acceptance_of(*found), attempt);
             if (found->find("sent_again")) copies.insert(text_of(*found, "sent_again"));
         }
@@ -116,7 +109,7 @@ class Submitter {
 
     /// Returns another transaction that this key has signed with the number of the attempt.
     [[nodiscard]] std::optional<Json> find_rival(const SignedAttempt& attempt) const {
-        auto found = find_known(wallet_ + '@' + std::to_string(attempt.seq));
+        auto found = find_transaction(node_, wallet_ + '@' + std::to_string(attempt.seq));
         const auto tx = ledger::parse_tx(found ? text_of(*found, "token") : "");
         jose::Verifier verifier;
         const bool is_rival = tx && tx->seq == attempt.seq && tx->network == network_ &&
@@ -129,7 +122,7 @@ class Submitter {
     /// or false if that will be known soon.  The attempt may be waiting on another node.
     bool is_excluded(const SignedAttempt& attempt, std::int64_t seq) {
         if (attempt.seq == seq || excluded_.contains(attempt.id)) return true;
-        if (attempt.seq > seq && attempt.exp < node_.clock().now().seconds) return true;
+        if (attempt.seq > seq && has_expired_finally(node_, attempt.exp)) return true;
         const auto rival = attempt.seq < seq ? find_rival(attempt) : std::nullopt;
         if (rival && flag_of(*rival, "final")) return excluded_.insert(attempt.id).second;
         if (!rival || !has_time())
@@ -165,8 +158,9 @@ class Submitter {
                                     node_.clock().now().seconds + ledger::kTxLifetimeMax,
                                     is_proposal_};
         if (log_ && !log_->add(attempt)) return std::nullopt;
+        if (options_.on_signed) options_.on_signed(network_, attempt);
         const auto reply =
-            post_transaction(node_, contract::write_sd_jwt({token, disclosures}), force_);
+            post_transaction(node_, contract::write_sd_jwt({token, disclosures}), options_.force);
         if (!has_code(reply, "seq_used") || !has_time() || !find_rival(attempt))
             return describe(read_acceptance(reply), attempt);
         excluded_.insert(attempt.id);
@@ -182,11 +176,11 @@ class Submitter {
     Node node_;
     std::vector<Json> actions_;
     std::vector<contract::Disclosure> disclosures_;
+    SigningOptions options_;
     base::NetworkId network_ = request_network_id(node_);
     std::string wallet_;
     std::string whitespace_;
     bool is_proposal_ = false;
-    bool force_ = false;
     bool has_signed_ = false;
     std::optional<AttemptLog> log_;
     std::set<std::string> excluded_;  // ids of attempts that can never apply
@@ -218,25 +212,21 @@ std::string sign_transaction(jose::Signer& signer, const Node& node, std::vector
     return contract::write_sd_jwt({std::move(token), std::move(disclosures)});
 }
 
-Json submit_transaction(jose::Signer& signer, const Node& node, std::vector<Json> actions) {
-    return Submitter{signer, node, std::move(actions), {}}.submit(false).answer;
+Submission sign_and_submit(jose::Signer& signer, const Node& node, std::vector<Json> actions,
+                           const SigningOptions& options) {
+    return Submitter{signer, node, std::move(actions), options}.submit();
 }
 
-Submission submit_or_propose(jose::Signer& signer, const Node& node, std::vector<Json> actions,
-                             const std::vector<contract::Disclosure>& disclosures,
-                             const std::string& idempotency_key, bool force) {
-    Submitter submitter{signer, node, std::move(actions), disclosures};
-    if (force) submitter.force();
-    if (!idempotency_key.empty()) submitter.use_key(idempotency_key);
-    return submitter.submit(true);
+Json submit_transaction(jose::Signer& signer, const Node& node, std::vector<Json> actions) {
+    return sign_and_submit(signer, node, std::move(actions), {.may_propose = false}).answer;
 }
 
 Submission submit_in_place_of(const ledger::Transaction& lost, jose::Signer& signer,
                               const Node& node,
                               const std::vector<contract::Disclosure>& disclosures) {
-    Submitter submitter{signer, node, lost.actions, disclosures};
+    Submitter submitter{signer, node, lost.actions, {}, disclosures};
     submitter.end_payload_with(lost.jws.payload.substr(lost.jws.payload.rfind('}') + 1));
-    return submitter.submit(true);
+    return submitter.submit();
 }
 
 }  // namespace client

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "client/transactions.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <optional>
 
@@ -53,8 +54,15 @@ Outcome check_outcome(const Json& transaction) {
         text_of(transaction, "reason") + ". To submit its actions again, run `jotchain resubmit`."};
 }
 
-/// For a wait that has ended.  Throws if the transaction has failed in a block that is not final.
+/// For a wait that has ended.  Throws if the transaction is dropped, or has failed in a block that
+/// is not final.
 void check_not_failing(const Json& transaction) {
+    if (decide_outcome(transaction) == Outcome::dropped)
+        throw UnknownOutcomeError{
+            "The node has dropped transaction " + text_of(transaction, "id") + ": " +
+            text_of(transaction, "reason") +
+            ". Its token is still valid, so it may yet apply. To submit its actions so that they "
+            "apply once, run `jotchain resubmit`."};
     if (const Json* failure = transaction.find("failure"))
         throw_unconfirmed(text_of(transaction, "id"),
                           "In block " + std::to_string(number_of(transaction, "height")) +
@@ -73,7 +81,7 @@ class FinalityProgress {
   public:
     explicit FinalityProgress(const Clock& clock) : clock_{clock} {}
 
-    void update(const Json& status, const std::function<void(std::string_view)>& report) {
+    void update(const Json& status) {
         const Json& finality = member_of(status, "finality");
         const auto votes = number_of(finality, "votes");
         const auto voters = number_of(finality, "voters");
@@ -83,8 +91,8 @@ class FinalityProgress {
         votes_ = votes;
         if (clock_.steady_now() - since_ < kDelay || votes == reported_) return;
         reported_ = votes;
-        report("not final yet: " + std::to_string(votes) + " of " + std::to_string(voters) +
-               " witnesses have voted");
+        logging::write_note("not final yet: " + std::to_string(votes) + " of " +
+                            std::to_string(voters) + " witnesses have voted");
     }
 
   private:
@@ -103,21 +111,39 @@ Json wait_for_shared_block(const Node& node, const std::string& id, api::WaitGoa
         if (in_block(found) && !flag_of(found, "shared") &&
             ask_about(node.clock(), id, [&] { return has_only_one_miner(node); }))
             found.set("shared", true);
-        if (check_outcome(found) != Outcome::waiting) return found;
+        const auto outcome = check_outcome(found);
+        if (outcome == Outcome::saved || outcome == Outcome::final) return found;
     }
     check_not_failing(found);
     const auto time = std::to_string(seconds) + " s";
     if (found.find("height"))
-        throw RefusedError{"Block " + std::to_string(number_of(found, "height")) +
-                           " of this node contains transaction " + id + ", but after " + time +
-                           " no other member has confirmed that block. Only nodes that run with "
-                           "--member, --vote or --mine can do this. See `jotchain status`."};
-    throw RefusedError{"The transaction is still pending after " + time +
-                       ". `jotchain status` shows why, and `jotchain tx " + id +
-                       "` shows when it is in a block."};
+        throw UnknownOutcomeError{
+            "Block " + std::to_string(number_of(found, "height")) +
+            " of this node contains transaction " + id + ", but after " + time +
+            " no other member has confirmed that block. Only nodes that run with "
+            "--member, --vote or --mine can do this. See `jotchain status`."};
+    throw UnknownOutcomeError{
+        "The transaction is still pending after " + time +
+        ", and may still apply. `jotchain status` shows why, and `jotchain tx " + id +
+        "` shows when it is in a block."};
 }
 
 }  // namespace
+
+std::optional<Json> find_transaction(const Node& node, const std::string& name) {
+    const auto reply = node.send_with_retries("GET", "/v1/transactions/" + name);
+    if (is_absent(reply) || has_code(reply, "not_indexed") || has_code(reply, "bad_hex"))
+        return std::nullopt;
+    return read_reply(reply);
+}
+
+bool has_expired_finally(const Node& node, std::int64_t exp) {
+    if (exp >= node.clock().now().seconds) return false;
+    const auto height = number_of(member_of(node.get("/v1/chain"), "final"), "height");
+    const auto page = node.get("/v1/blocks?count=1&from=" + std::to_string(height));
+    return std::ranges::any_of(list_of(page, "blocks"),
+                               [exp](const Json& block) { return number_of(block, "iat") > exp; });
+}
 
 std::int64_t wait_for_pending(const Node& node, const std::string& wallet, int seconds) {
     const auto deadline = node.clock().steady_now() + std::chrono::seconds{seconds};
@@ -142,32 +168,30 @@ Json wait_until_saved(const Node& node, const std::string& id, int seconds) {
     return wait_for_shared_block(node, id, api::WaitGoal::saved, seconds);
 }
 
-Json wait_until_final(const Node& node, Json found, int seconds,
-                      const std::function<void(std::string_view)>& report) {
+Json wait_until_final(const Node& node, Json found, int seconds) {
     const auto id = text_of(found, "id");
     TransactionPolls polls{node.clock(), id, api::WaitGoal::final, seconds};
     FinalityProgress progress{node.clock()};
     while (check_outcome(found) != Outcome::final) {
         if (!polls.has_time()) {
             check_not_failing(found);
-            throw RefusedError{"The transaction is not final after " + std::to_string(seconds) +
-                               " s. See `jotchain status` and `jotchain tx " + id + "`."};
+            throw UnknownOutcomeError{
+                "The transaction is not final after " + std::to_string(seconds) +
+                " s, so it can still apply or be undone. See `jotchain status` and `jotchain tx " +
+                id + "`."};
         }
-        if (report)
-            progress.update(ask_about(node.clock(), id, [&] { return node.get("/v1/status"); }),
-                            report);
+        progress.update(ask_about(node.clock(), id, [&] { return node.get("/v1/status"); }));
         const auto hint =
             in_block(found) ? "&height=" + std::to_string(number_of(found, "height")) : "";
         auto next =
             ask_about(node.clock(), id, [&] { return node.find(polls.next_path() + hint); });
         if (!next) throw_unconfirmed(id, "The node no longer knows the transaction.");
         check_outcome(*next);
-        if (report && in_block(found) && !in_block(*next))
-            report(
-                "a reorganisation has removed the transaction from its block; it is pending again");
-        if (report && in_block(*next) &&
+        if (in_block(found) && !in_block(*next))
+            logging::write_note("a reorganisation has removed the transaction from its block");
+        if (in_block(*next) &&
             (!in_block(found) || text_of(*next, "block") != text_of(found, "block")))
-            report("now in block " + std::to_string(number_of(*next, "height")));
+            logging::write_note("now in block " + std::to_string(number_of(*next, "height")));
         found = std::move(*next);
     }
     return found;

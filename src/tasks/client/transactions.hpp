@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "base/id.hpp"
 #include "base/json.hpp"
+#include "client/files/attempt_log.hpp"
 #include "client/node.hpp"
 #include "contract/disclosure.hpp"
 #include "jose/jws.hpp"
@@ -16,6 +18,7 @@ namespace client {
 
 /// How long a command waits for the block of a transaction, unless the user chooses a time.
 inline constexpr int kBlockWaitSeconds = 60;
+inline constexpr int kFinalWaitSeconds = 600;  // and then for its finality
 
 /// Signs actions that are sealed already.  Each call returns another token, so that two programs
 /// that do the same in the same second get two transactions.  The payload has no member for a
@@ -39,22 +42,36 @@ struct Submission {
     std::string id;
     bool is_proposal = false;  // other admins must approve the actions
 };
-/// Signs a transaction with these actions, submits it, and returns the answer of the node.  If
-/// another program has just used the wallet's number, takes the next one.
+struct SigningOptions {
+    /// If an earlier call with this key was accepted, its transaction is returned.
+    std::string idempotency_key = {};
+    /// An attempt with the same actions, which counts like those of an idempotency key.
+    std::optional<SignedAttempt> earlier = {};
+    bool force = false;  // the node accepts actions after which the network may stop
+    /// If more than one admin must approve the actions, they are proposed as a change.
+    bool may_propose = true;
+    /// Is called before each transaction is sent.
+    std::function<void(const base::NetworkId&, const SignedAttempt&)> on_signed = {};
+};
+/// Signs a transaction with these actions, and submits it.  If another program has just used the
+/// wallet's number, takes the next one.  Commands call `write_actions` instead.
+Submission sign_and_submit(jose::Signer& signer, const Node& node, std::vector<base::Json> actions,
+                           const SigningOptions& options = {});
+/// Does the same without a proposal, and returns the answer of the node.
 base::Json submit_transaction(jose::Signer& signer, const Node& node,
                               std::vector<base::Json> actions);
-/// Does the same.  If more than one admin must approve the actions, proposes them as a change
-/// instead.  If an earlier call with the same key was accepted, returns its transaction.  With
-/// `force`, the node accepts actions after which the network may stop.
-Submission submit_or_propose(jose::Signer& signer, const Node& node,
-                             std::vector<base::Json> actions,
-                             const std::vector<contract::Disclosure>& disclosures = {},
-                             const std::string& idempotency_key = {}, bool force = false);
 /// Does the same with the actions of a lost transaction.  The new payload ends with the same
 /// whitespace, which can be the mark of an entry of the inbox.
 Submission submit_in_place_of(const ledger::Transaction& lost, jose::Signer& signer,
                               const Node& node,
                               const std::vector<contract::Disclosure>& disclosures);
+
+/// `name` is an id or WALLET@SEQ, and can have a query.  Returns nothing if the node does not know
+/// the transaction, or cannot search for it.
+std::optional<base::Json> find_transaction(const Node& node, const std::string& name);
+/// Returns true if no block can take a token with this `exp` any more.  The time alone does not
+/// show that, because another chain may have an older block with the token.
+bool has_expired_finally(const Node& node, std::int64_t exp);
 
 /// Waits until the wallet has no pending transaction, and returns its next number.  Throws
 /// RefusedError after this time.
@@ -64,7 +81,7 @@ std::int64_t wait_for_pending(const Node& node, const std::string& wallet, int s
 /// mine, the node's own block is enough.
 ///
 /// Returns the node's description of the transaction.  Throws RefusedError if a final block
-/// has refused the transaction, if it was lost, or after this time.
+/// has refused the transaction or if it is lost, and UnknownOutcomeError after this time.
 base::Json wait_for_block(const Node& node, const std::string& id, int seconds);
 
 /// Does the same, but in a network with fast finality it waits until the transaction is final.
@@ -72,8 +89,7 @@ base::Json wait_for_block(const Node& node, const std::string& id, int seconds);
 base::Json wait_until_saved(const Node& node, const std::string& id, int seconds);
 
 /// Waits until the block of the transaction is final.  `found` is the result of `wait_for_block`.
-/// Tells `report`, if given, what delays it.  Throws RefusedError as `wait_for_block` does.
-base::Json wait_until_final(const Node& node, base::Json found, int seconds,
-                            const std::function<void(std::string_view)>& report = {});
+/// Writes notes about what delays it.  Throws as `wait_for_block` does.
+base::Json wait_until_final(const Node& node, base::Json found, int seconds);
 
 }  // namespace client

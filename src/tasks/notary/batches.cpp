@@ -3,7 +3,7 @@
 
 #include "client/errors.hpp"
 #include "client/proofs.hpp"
-#include "client/transactions.hpp"
+#include "client/submitting/writing.hpp"
 
 namespace notary {
 
@@ -49,13 +49,11 @@ UnfinishedBatch begin_batch(const Node& node, const jose::PublicKey& key) {
             {}};
 }
 
-FinishedBatch finish_batch(const Node& node, jose::Signer& signer, const UnfinishedBatch& batch,
-                           const std::function<void(std::string_view)>& report) {
+FinishedBatch finish_batch(const Node& node, jose::Signer& signer, const UnfinishedBatch& batch) {
     const auto root = batch_root(batch.files, batch.wallet);
-    const auto answer = submit_transaction(
-        signer, node, {Json::object({{"action", kBatchAction}, {"root", base::hex(root)}})});
-    wait_until_final(node, wait_until_saved(node, text_of(answer, "id"), kBatchWaitSeconds),
-                     kBatchWaitSeconds, report);
+    write_actions(signer, node,
+                  {Json::object({{"action", kBatchAction}, {"root", base::hex(root)}})},
+                  {.block_seconds = kBatchWaitSeconds});
     const auto records =
         prove_batch(node, signer, notarisation_key(root, batch.wallet), batch.wallet);
     NotaryProof proof{records.token, batch.files, {}};

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Records batches with the contract `notary`.  The functions throw RefusedError.
 #pragma once
-#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -23,9 +22,8 @@ struct FinishedBatch {
 };
 
 /// Records the batch, waits until the record is final, and proves it.  A second call for the same
-/// batch keeps the first record.  `report` learns what delays finality.
+/// batch keeps the first record.
 FinishedBatch finish_batch(const client::Node& node, jose::Signer& signer,
-                           const UnfinishedBatch& batch,
-                           const std::function<void(std::string_view)>& report);
+                           const UnfinishedBatch& batch);
 
 }  // namespace notary

@@ -7,6 +7,7 @@
 #include "api/json_response.hpp"
 #include "api/services/plain_endpoints.hpp"
 #include "client/errors.hpp"
+#include "plain_api/final_reads.hpp"
 #include "plain_api/openapi.hpp"
 #include "plain_api/reads.hpp"
 #include "plain_api/refusal.hpp"
@@ -16,13 +17,17 @@ namespace plain_api {
 
 namespace {
 
+api::Response answer_openapi(const Call& call) {
+    return api::json_response(describe_register(call.state));
+}
+
 api::Response call_handler(api::PlainRequest what, const Call& call) {
     using Kind = api::PlainRequest;
     switch (what) {
-        case Kind::tables: return answer_tables(call);
-        case Kind::openapi: return api::json_response(describe_register(call.state));
-        case Kind::list: return answer_list(call);
-        case Kind::read: return answer_record(call);
+        case Kind::tables: return read_final(call, answer_tables);
+        case Kind::openapi: return read_final(call, answer_openapi);
+        case Kind::list: return read_final(call, answer_list);
+        case Kind::read: return read_final(call, answer_record);
         case Kind::create: return create_record(call);
         case Kind::update: return update_record(call);
         case Kind::remove: return delete_record(call);

@@ -138,7 +138,10 @@ Json::Array describe_list_parameters(const Table& table) {
                     make_parameter("query", "sort", "A column. A leading - reverses the order."),
                     make_parameter("query", "view", "The name of a view."),
                     make_parameter("query", "limit", "At most 1000; by default 50.", "integer"),
-                    make_parameter("query", "after", "The member next of the page before.")};
+                    make_parameter("query", "after", "The member next of the page before."),
+                    make_parameter("query", "at",
+                                   "The height of a block. With newest, the answer has changes "
+                                   "that are not final too.")};
     for (const auto& column : table.columns)
         if (!column.type.is(registers::kListType) && !column.type.is(registers::kObjectType))
             all.push_back(

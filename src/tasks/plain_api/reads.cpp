@@ -29,7 +29,8 @@ std::string read_problem(const http::HttpReply& reply, const char* member) {
 
 /// Each parameter of `query` begins with `&`.
 Json request_list(const Call& call, const Table& table, const std::string& query) {
-    const auto rest = table.name + "?emptied=true&compact=true" + query;
+    auto rest = table.name + "?emptied=true&compact=true" + query;
+    if (call.at) rest += "&at=" + std::to_string(call.at->value);
     const auto public_path = "/v1/records/" + rest + "&linked=true";
     if (!table.has_private()) return read_or_pass_on(call.node.send("GET", public_path));
     const auto private_reply = call.node.send("GET", "/v1/private/" + rest);
@@ -54,6 +55,18 @@ client::Rows open_rows(const Call& call, const Table& table, client::Rows::Visit
         return request_list(call, table, query);
     };
     return {client::make_bare_table(table.name), request, std::move(visit)};
+}
+
+/// Returns the query of the request without `at=newest`, which the node's own lists do not take.
+std::string read_query(const api::Request& request) {
+    const bool is_newest = api::query_value(request.query, "at") == kNewestBlock;
+    return is_newest ? api::omit_query_parameter(request.query, "at") : request.query;
+}
+
+/// The node's own lists give each column its newest name, also for an earlier block.
+Table find_listed_table(const Call& call) {
+    const auto newest = call.views.get()->tip;
+    return find_table(call.at ? newest->state : call.state, call.request.route.values.at("table"));
 }
 
 bool wants_csv(const api::Request& request) {
@@ -145,8 +158,8 @@ api::Response answer_tables(const Call& call) {
 }
 
 api::Response answer_list(const Call& call) {
-    const auto table = find_table(call.state, call.request.route.values.at("table"));
-    std::string query = call.request.query;
+    const auto table = find_listed_table(call);
+    auto query = read_query(call.request);
     // The others choose the form of the node's own list, which the caller does not see.
     for (const char* name : {"format", "compact", "earlier", "emptied", "following"})
         query = api::omit_query_parameter(query, name);
@@ -165,10 +178,10 @@ api::Response answer_list(const Call& call) {
 
 api::Response answer_record(const Call& call) {
     const auto& path = call.request.route.values;
-    const auto table = find_table(call.state, path.at("table"));
-    if (!api::omit_query_parameter(call.request.query, "format").empty())
-        return api::bad_request("One record takes only the parameter `format`. For the others, "
-                                "list the table with `key`.");
+    const auto table = find_listed_table(call);
+    if (!api::omit_query_parameter(read_query(call.request), "format").empty())
+        return api::bad_request("One record takes only `format` and at=newest. For other "
+                                "parameters, list the table with `key`.");
     const bool is_csv = wants_csv(call.request);
     const auto row = read_row(call, table, path.at("key"));
     if (!is_csv) return present_record(row.flat);

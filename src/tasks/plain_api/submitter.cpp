@@ -97,7 +97,8 @@ std::optional<Json> Submitter::wait_for_attempts() try {
 std::optional<Json> Submitter::exclude_attempts() {
     const auto seq = attempts_.back().seq;
     if (seq >= request_next_seq()) {
-        if (attempts_.back().exp < call_.node.clock().now().seconds) attempts_.clear();
+        if (attempts_.back().exp < call_.views.get()->final->header().iat.seconds)
+            attempts_.clear();
         return std::nullopt;
     }
     auto winner = wait_until_final(call_.wallet() + '@' + std::to_string(seq));
@@ -142,7 +143,9 @@ std::optional<Json> Submitter::find_transaction(const std::string& name) const {
 std::optional<Json> Submitter::wait_until_final(const std::string& name) const {
     auto found = find_transaction(name);
     for (bool is_first = true; found; is_first = false) {
-        if (client::decide_outcome(*found) == client::Outcome::lost) return std::nullopt;
+        if (const auto outcome = client::decide_outcome(*found);
+            outcome == client::Outcome::lost || outcome == client::Outcome::dropped)
+            return std::nullopt;
         if (client::flag_of(*found, "final")) break;
         // The node answers at once if too many requests wait.
         if (!is_first) call_.node.clock().sleep_for(kRetryPause);

@@ -49,7 +49,8 @@ class Submitter {
     /// of all earlier attempts.
     std::optional<base::Json> send(const Draft& draft);
     [[nodiscard]] std::optional<base::Json> find_transaction(const std::string& name) const;
-    /// Returns nullopt if the transaction is unknown or lost.  `name` is an id or WALLET@SEQ.
+    /// Returns nullopt if the transaction is unknown, dropped or lost.  `name` is an id or
+    /// WALLET@SEQ.
     [[nodiscard]] std::optional<base::Json> wait_until_final(const std::string& name) const;
     [[nodiscard]] std::int64_t request_next_seq() const;
     void save_attempts();

@@ -19,6 +19,7 @@
 #include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/normal_texts.hpp"
+#include "plain_api/final_reads.hpp"
 #include "plain_api/flat_record.hpp"
 #include "plain_api/given_values.hpp"
 #include "plain_api/reads.hpp"
@@ -139,9 +140,14 @@ FinalWrite submit_write(const Call& call, const Json& body, const std::function<
 }
 
 /// The write has applied, so the answer is a success even if the record cannot be read any more.
-api::Response present_written(const Call& call, const Table& table, const std::string& key) try {
-    return present_record(read_row(call, table, key).flat);
-} catch (const std::exception&) {
+api::Response present_written(const Call& call, const Table& table, const std::string& key) {
+    try {
+        auto response = read_final(call, [&](const Call& reading) {
+            return present_record(read_row(reading, table, key).flat);
+        });
+        if (response.status == 200) return response;
+    } catch (const std::exception&) {  // NOLINT(bugprone-empty-catch): the key is still an answer
+    }
     return present_record(Json::object({{kKeyMember, key}}));
 }
 

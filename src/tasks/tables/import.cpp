@@ -12,11 +12,12 @@
 #include "client/errors.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/outcome.hpp"
-#include "client/submitting/batches.hpp"
+#include "client/submitting/open_outcomes.hpp"
 #include "client/transactions.hpp"
 #include "contract/contract.hpp"
 #include "contract/disclosure.hpp"
 #include "tables/batch.hpp"
+#include "tables/final_rows.hpp"
 #include "tables/record_search.hpp"
 #include "tables/registers/correction.hpp"
 #include "tables/registers/equal_records.hpp"
@@ -29,7 +30,6 @@
 #include "tables/registers/unique_values.hpp"
 #include "tables/row_checker.hpp"
 #include "tables/row_safeguards.hpp"
-#include "tables/wait_notice.hpp"
 
 namespace tables {
 
@@ -320,7 +320,9 @@ std::optional<Import::ReasonUse> Import::find_reason_use() const {
     return std::nullopt;
 }
 
-void Import::send(jose::Signer& signer, const RowProgress& progress) {
+void Import::send(jose::Signer& signer, const RowProgress& progress,
+                  const std::function<void()>& on_blocks) {
+    settle_open_outcomes(node_, signer.key().id());
     if (const auto use = find_reason_use(); use && use->field->is_required && !sealer_.has_reason())
         throw UsageError{use->action + " needs a reason, so nothing was saved. Pass --reason."};
     // The check compares the arguments with records, so it must not see the readers.  They and a
@@ -335,7 +337,11 @@ void Import::send(jose::Signer& signer, const RowProgress& progress) {
     }
     auto unsaved = select_rows(&ImportRow::is_unsaved);
     std::ranges::stable_sort(unsaved, {}, &ImportRow::level);
-    if (unsaved.empty()) return;
+    if (unsaved.empty()) {
+        if (on_blocks) on_blocks();
+        return wait_for_final_rows(node_, select_rows([](const auto&) { return true; }),
+                                   settings_.wait_seconds);
+    }
     journal_.keep_only(rows_);
     RowSender sender{{node_, settings_.action, columns_.fields().schema(), seq_,
                       settings_.wait_seconds, settings_.prints_warning},
@@ -343,30 +349,8 @@ void Import::send(jose::Signer& signer, const RowProgress& progress) {
                      signer,
                      journal_};
     sender.send(unsaved, progress);
-    is_final_ = sender.wait_if_finality_is_fast();
-}
-
-void Import::wait_until_all_final() {
-    std::map<std::string, RowList> transactions;
-    for (auto& row : rows_)
-        if (row.receipt.height > 0) transactions[row.receipt.transaction].push_back(&row);
-    if (transactions.empty()) return;
-    const auto wait_for = [this](const std::string& id) {
-        const auto seconds = settings_.wait_seconds;
-        WaitNotice notice{node_, seconds};
-        return wait_until_final(node_, wait_for_block(node_, id, seconds), seconds);
-    };
-    const auto keys = std::views::keys(transactions);
-    std::vector<std::string> ids{keys.begin(), keys.end()};
-    std::ranges::sort(ids, {}, [&](const auto& id) { return transactions[id][0]->receipt.height; });
-    wait_for(ids.back());  // the others are then final too, unless blocks are replaced
-    const auto applied = request_applied(node_, ids);
-    for (const auto& [id, rows] : transactions) {
-        const auto known = applied.find(id);
-        const bool is_final = known != applied.end() && flag_of(known->second, "final");
-        const auto height = number_of(is_final ? known->second : wait_for(id), "height");
-        for (auto* row : rows) row->receipt.height = height;
-    }
+    if (on_blocks) on_blocks();
+    sender.wait_until_final();
 }
 
 }  // namespace tables

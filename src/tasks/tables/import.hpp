@@ -68,13 +68,11 @@ class Import {
     [[nodiscard]] std::optional<ReasonUse> find_reason_use() const;
     /// Throws UsageError if the text is no valid reason.
     void set_reason(const std::string& text) { sealer_.set_reason(text); }
-    /// Saves the new and corrected rows.  Requires: `check` was called with the same wallet.
-    /// Throws UsageError if they need a reason, and the import has none.
-    void send(jose::Signer& signer, const RowProgress& progress);
-    void wait_until_all_final();
-    /// Whether the rows were final when `send` returned.  It waits for that unless finality is
-    /// late.
-    [[nodiscard]] bool is_final() const { return is_final_; }
+    /// Saves the new and corrected rows, and returns when they are final.  Requires: `check` was
+    /// called with the same wallet.  Throws UsageError if they need a reason, and the import has
+    /// none.  It calls `on_blocks` when all rows are in blocks.
+    void send(jose::Signer& signer, const RowProgress& progress,
+              const std::function<void()>& on_blocks = {});
 
     [[nodiscard]] const ImportColumns& columns() const { return columns_; }
     /// Has one row for each row of data in the file.
@@ -99,7 +97,6 @@ class Import {
     ImportJournal journal_;
     std::vector<ImportRow> rows_;
     std::optional<std::vector<Question>> reference_questions_;
-    bool is_final_ = false;
     std::int64_t seq_ = 0;  // the wallet's next number when the check began
 };
 

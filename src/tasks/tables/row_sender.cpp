@@ -14,7 +14,9 @@
 #include "client/transaction_polls.hpp"
 #include "client/transactions.hpp"
 #include "contract/contract.hpp"
+#include "ledger/limits.hpp"
 #include "log/notes.hpp"
+#include "tables/final_rows.hpp"
 #include "tables/rate_notice.hpp"
 #include "tables/wait_notice.hpp"
 
@@ -40,7 +42,8 @@ RowSender::RowSender(Settings settings, const RowSealer& sealer, jose::Signer& s
       signer_{signer},
       journal_{journal},
       batches_{settings_.node},
-      batch_size_{kTransactionsPerBatch} {
+      batch_size_{kTransactionsPerBatch},
+      outcome_{settings_.node, signer.key().id()} {
     const auto network = settings_.node.get("/v1/network");
     network_ = parse_network_id(text_of(network, "id"));
     params_ = member_of(network, "params");
@@ -92,6 +95,7 @@ void RowSender::sign_next() {
             !note.empty())
             logging::write_note(note);
     next.id = id_of_transaction(token);
+    next.seq = seq;
     next.text = contract::write_sd_jwt({std::move(token), batch.disclosures()});
     journal_.add(next.id, next.rows);
     queue_.erase(queue_.begin(), queue_.begin() + std::ssize(next.rows));
@@ -149,6 +153,8 @@ void RowSender::use_reply(const http::HttpReply& reply) {
     if (read_reply(reply).find("warning") && std::exchange(settings_.prints_warning, false))
         logging::write_note("warning: " + text_of(answer, "warning"));
     for (std::int64_t index = 0; auto* row : sent.rows) row->receipt = {sent.id, index++};
+    outcome_.record(network_, {sent.id, sent.seq,
+                               settings_.node.clock().now().seconds + ledger::kTxLifetimeMax});
     pending_.push_back({std::move(sent.id), std::move(sent.rows)});
 }
 
@@ -186,17 +192,17 @@ Json RowSender::wait_for_result(const std::string& id) const {
         if (decide_outcome(found) != Outcome::waiting) return found;
         notice.update();
         if (!polls.has_time())
-            throw RefusedError{(found.find("failure")
-                                    ? "A block that refuses a row is not final after "
-                                    : "No block that other members have contains the rows after ") +
-                               std::to_string(settings_.wait_seconds) +
-                               " s. `jotchain status` shows why."};
+            throw UnknownOutcomeError{
+                (found.find("failure")
+                     ? "A block that refuses a row is not final after "
+                     : "No block that other members have contains the rows after ") +
+                std::to_string(settings_.wait_seconds) + " s. `jotchain status` shows why."};
     }
 }
 
 RowList RowSender::use_result(const Submission& sent, const Json& found) {
     const auto outcome = decide_outcome(found);
-    const bool is_lost = outcome == Outcome::lost;
+    const bool is_lost = outcome == Outcome::lost || outcome == Outcome::dropped;
     if (!is_lost) ++settings_.seq;
     if (is_lost || outcome == Outcome::refused) {
         for (auto* row : sent.rows) {
@@ -206,35 +212,41 @@ RowList RowSender::use_result(const Submission& sent, const Json& found) {
         return is_lost ? sent.rows : remove_failed_row(sent.rows, found);
     }
     for (auto* row : sent.rows) row->receipt.height = number_of(found, "height");
-    last_saved_ = sent.id;
+    saved_.insert(saved_.end(), sent.rows.begin(), sent.rows.end());
     if (outcome != Outcome::final) unfinal_blocks_[text_of(found, "block")] = sent.rows[0]->receipt;
     return {};
 }
 
-bool RowSender::wait_if_finality_is_fast() const {
-    if (last_saved_.empty()) return false;
+bool RowSender::are_blocks_final() const {
+    std::vector<std::string> ids;
+    for (const auto& block : unfinal_blocks_) ids.push_back(block.second.transaction);
+    const auto applied = request_applied(settings_.node, ids);
+    return std::ranges::all_of(unfinal_blocks_, [&](const auto& block) {
+        const auto& [id, receipt] = block;
+        const auto known = applied.find(receipt.transaction);
+        const auto found = known != applied.end()
+                               ? known->second
+                               : settings_.node.get("/v1/transactions/" + receipt.transaction +
+                                                    "?height=" + std::to_string(receipt.height));
+        return flag_of(found, "final") && text_of(found, "block") == id;
+    });
+}
+
+void RowSender::wait_until_final() {
+    const auto& node = settings_.node;
+    bool is_final = saved_.empty();
     try {
-        WaitNotice notice{settings_.node, settings_.wait_seconds};
-        TransactionPolls polls{settings_.node.clock(), last_saved_, api::WaitGoal::saved,
-                               settings_.wait_seconds};
-        if (!flag_of(settings_.node.get(polls.next_path()), "final")) return false;
-        // A reorganisation could have changed the results of the rows.
-        std::vector<std::string> ids;
-        for (const auto& block : unfinal_blocks_) ids.push_back(block.second.transaction);
-        const auto applied = request_applied(settings_.node, ids);
-        return std::ranges::all_of(unfinal_blocks_, [&](const auto& block) {
-            const auto& [id, receipt] = block;
-            const auto known = applied.find(receipt.transaction);
-            const auto found =
-                known != applied.end()
-                    ? known->second
-                    : settings_.node.get("/v1/transactions/" + receipt.transaction +
-                                         "?height=" + std::to_string(receipt.height));
-            return flag_of(found, "final") && text_of(found, "block") == id;
-        });
-    } catch (const std::runtime_error&) {
-        return false;  // The rows are in blocks, so the import has succeeded.
+        if (!is_final) {
+            wait_for_final_transaction(node, saved_.back()->receipt.transaction,
+                                       settings_.wait_seconds);
+            is_final = are_blocks_final();
+        }
+    } catch (const UnknownOutcomeError&) {
+        throw;
+    } catch (const RefusedError&) {  // NOLINT(bugprone-empty-catch): the next step throws it again
     }
+    if (!is_final) wait_for_final_rows(node, saved_, settings_.wait_seconds);
+    outcome_.close();
 }
 
 RowList RowSender::remove_failed_row(RowList rows, const Json& answer) {

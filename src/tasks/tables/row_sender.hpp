@@ -8,6 +8,7 @@
 
 #include "client/node.hpp"
 #include "client/submitting/batches.hpp"
+#include "client/submitting/open_outcomes.hpp"
 #include "jose/jws.hpp"
 #include "tables/batch.hpp"
 #include "tables/import_journal.hpp"
@@ -41,13 +42,14 @@ class RowSender {
 
     /// Returns when each row is faulty or in a block.  Throws RefusedError and ConnectionError.
     void send(const RowList& rows, const RowProgress& progress);
-    /// Waits as client::wait_until_saved does.  Returns true if all rows that were sent are final.
-    [[nodiscard]] bool wait_if_finality_is_fast() const;
+    /// Returns when all rows that were sent are final.  Throws as `wait_for_final_rows` does.
+    void wait_until_final();
 
   private:
     struct Submission {
         std::string id;
         RowList rows;
+        std::int64_t seq = 0;
         std::string text = {};  // with its disclosures; only until the node has accepted it
     };
     /// Signs rows of the queue until `signed_` has this many transactions, all in the journal.
@@ -63,6 +65,8 @@ class RowSender {
     void await_oldest(std::size_t count, RowList& again);
     /// `found` is what has become of the transaction.  Returns the rows that must be sent again.
     RowList use_result(const Submission& sent, const base::Json& found);
+    /// Returns false if another chain has replaced a block with rows.
+    [[nodiscard]] bool are_blocks_final() const;
     base::Json wait_for_result(const std::string& id) const;
     /// `answer` has the receipt of a failed transaction.  Returns the rows that must be sent again.
     RowList remove_failed_row(RowList rows, const base::Json& answer);
@@ -83,7 +87,8 @@ class RowSender {
     /// The id of the transaction in which a row was lost.  Other nodes may still have it, so its
     /// rows stay together and get its number again.  Under another number, they could apply twice.
     std::map<const ImportRow*, std::string> lost_in_;
-    std::string last_saved_;  // id of a transaction
+    RowList saved_;
+    client::OpenOutcome outcome_;  // of the last transaction that the node has accepted
     /// For the id of each block that was not final yet: one of its transactions.
     std::map<std::string, RowReceipt> unfinal_blocks_;
 };

@@ -189,7 +189,6 @@ Refusal Product::import_row(const Act& act, const Values& values) const {
         task.check(user.key, {});
         if (!task.rows().at(0).is_unsaved()) throw client::RefusedError{task.rows().at(0).note};
         task.send(user.key, {});
-        task.wait_until_all_final();
     });
 }
 

@@ -52,13 +52,28 @@ void Node::start() {
     for (const auto& block : genesis_.blocks) handle(engine::BlockRestored{block});
     for (auto& block : content.blocks) handle(engine::BlockRestored{std::move(block)});
     if (content.saved != nullptr) restore_segments(*content.saved);
+    for (auto& saved : std::exchange(saved_transactions_, {})) handle(std::move(saved));
     set_paused(engine::Pause::unvalidated_history, false);
     std::tie(reorganisations_, deepest_) = statistics;  // reading the disk does not count
     engine::LinkSigner link{*signer_, genesis_.genesis->id(), swarm_->tls_key()};
     handle(engine::LinkSigned{*link.renew(now())});
 }
 
+/// The order is that of `lost.txt` and `pending.txt`.
+void Node::save_transactions() {
+    const auto add_dropped = [this](bool were_in_blocks) {
+        for (const auto& lost : *view_->lost)
+            if (lost->height.has_value() == were_in_blocks && !lost->sent_again)
+                saved_transactions_.push_back({lost->token, true, lost->height});
+    };
+    add_dropped(true);
+    for (auto& token : engine::list_pending_tokens(*view_))
+        saved_transactions_.push_back({std::move(token)});
+    add_dropped(false);
+}
+
 void Node::crash() {
+    if (keeps_transactions && driver_ != nullptr) save_transactions();
     swarm_.reset();
     driver_.reset();
     draft_.reset();
@@ -124,13 +139,9 @@ void Node::finish_job(std::uint64_t job) {
 }
 
 chain::Draft Node::draft_full_block() {
-    std::map<std::uint64_t, std::string> pending;
-    view_->pending.for_each([&](const base::Hash&, const engine::PendingTransaction& transaction) {
-        pending.emplace(transaction.arrival, transaction.token);
-    });
     const auto& tip = view_->tip;
     auto entries = driver_->engine().chain().votes_for_next_block(*tip);
-    for (auto& [arrival, token] : pending) entries.push_back(std::move(token));
+    for (auto& token : engine::list_pending_tokens(*view_)) entries.push_back(std::move(token));
     return chain::draft_block(tip, entries, std::max(now(), chain::earliest_time(*tip)),
                               signer_->key().id(), cache_);
 }

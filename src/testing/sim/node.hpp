@@ -112,8 +112,9 @@ class Node final : public engine::Host {
     Storage storage;
     std::optional<engine::VoteMemory> last_vote;  // none: `votes.json` is missing
     bool is_restored = false;                     // `restored.json` exists at the next start
-    bool alone = false;          // mine without peers too; takes effect at the next start
-    bool has_roll_call = false;  // takes effect at the next start
+    bool alone = false;               // mine without peers too; takes effect at the next start
+    bool keeps_transactions = false;  // its pending and dropped ones survive a crash
+    bool has_roll_call = false;       // takes effect at the next start
     /// The processor is slower than a real one by this factor.  Budgets fill more slowly by the
     /// same factor, so they remain the same share of the processor.
     std::int64_t slowdown = 1;
@@ -141,6 +142,7 @@ class Node final : public engine::Host {
     void sleep_until(std::int64_t time);
     void handle(engine::Event event);
     void lose_power();
+    void save_transactions();
     void restore_segments(const chain::ValidBlock& saved);
     void seed_segment(const wire::FileOffer& file);
     void read_download(const wire::FileFetched& file);
@@ -189,6 +191,7 @@ class Node final : public engine::Host {
     std::int64_t busy_until_us_ = 0;
     std::optional<std::int64_t> wake_up_at_;
     std::shared_ptr<const engine::View> view_;
+    std::vector<engine::TransactionRestored> saved_transactions_;
     std::optional<engine::RequestDraft> draft_request_;
     std::optional<chain::Draft> draft_;
     std::uint64_t job_ = 0;

@@ -11,6 +11,7 @@
 #include "sim/organisation_scenarios.hpp"
 #include "sim/scenario_run.hpp"
 #include "sim/site_scenarios.hpp"
+#include "sim/split_scenarios.hpp"
 
 namespace sim {
 
@@ -274,6 +275,7 @@ const std::vector<Scenario>& scenarios() {
         std::ranges::move(organisation_scenarios(), std::back_inserter(list));
         std::ranges::move(site_scenarios(), std::back_inserter(list));
         list.push_back(admin_steps_scenario());
+        list.push_back(writing_in_splits_scenario());
         return list;
     }();
     return all;

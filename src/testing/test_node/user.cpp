@@ -50,7 +50,6 @@ std::vector<tables::ImportRow> User::import_table(const std::string& collection,
         node, {.action = fields.action(), .prints_warning = false}, table, std::move(journal)};
     task.check(key, {});
     task.send(key, {});
-    task.wait_until_all_final();
     auto rows = task.rows();
     for (auto& row : rows) row.parents.clear();  // they point into the task
     return rows;

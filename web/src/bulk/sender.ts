@@ -14,6 +14,7 @@ import {ACTIONS_MAX, countFitting} from "../state/batch";
 import {awaitTransaction} from "../state/changes";
 import {isOutOfGas} from "../state/errors";
 import {network} from "../state/network";
+import {settleChange} from "../state/open_questions";
 import {client} from "../state/session";
 import {t} from "../texts";
 import "../texts/en/transfer";
@@ -276,7 +277,8 @@ export class Sender<Row extends BulkRow> {
   /** Returns the rows that must be sent again. */
   #useResult(sent: Sent<Row>, {status, failure, height}: Result) {
     for (const row of sent.rows) this.settings.onReceipt?.(row);
-    if (status === "lost") return this.#takeBack(sent);
+    if (failure) settleChange(sent.accepted.id);
+    if (status === "dropped" || status === "lost") return this.#takeBack(sent);
     if (failure) return this.#removeRefused(sent.rows, failure);
     this.#setReceipts(sent, height);
     this.#saved.push(sent);
@@ -285,7 +287,7 @@ export class Sender<Row extends BulkRow> {
   }
 
   /**
-   * If another member makes a pending row fail, the node loses all transactions from there on.
+   * If the node drops a transaction, it drops all transactions from there on.
    * Other nodes may still have them, so their rows stay together and get the same numbers again.
    */
   #takeBack({accepted, seq, rows}: Sent<Row>) {

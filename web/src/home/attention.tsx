@@ -12,14 +12,16 @@ import {describeWriteObstacle} from "../state/obstacle";
 import {useQuery} from "../state/query";
 import {linkTo} from "../state/router";
 import type {Task} from "../state/tasks";
+import {otherResults, unsavedChanges} from "../state/open_questions";
 import {inbox, showWaiting, waitingViews} from "../state/waiting";
 import {t} from "../texts";
 import "../texts/en/attention";
-import {asSentence, formatList, labelOfView} from "../texts/format";
+import {formatList, labelOfView} from "../texts/format";
 import {Button, Icon} from "../ui/basics";
 
 function* listNetworkTasks(): Generator<Task> {
-  const {refused, changes} = attention.value;
+  const {changes} = attention.value;
+  const [refused, others] = [unsavedChanges.value, otherResults.value];
   const requests = attention.value.join_requests  // survival.tsx shows that of this node
     .filter((one) => isForMe(one) && one.wallet !== status.value.wallet);
   const own = me.value?.organisation ?? "";
@@ -35,7 +37,9 @@ function* listNetworkTasks(): Generator<Task> {
     link: "#sign-on", title: t.navigation["sign-on"], action: t.home.answer};
   const proposers = changes.filter((one) => one.can_approve).map(({proposer}) => proposer.name);
   if (refused.length > 0) yield {icon: "warn", link: "#changes",
-    title: t.attention.refused(refused.length), text: asSentence(refused[0].reason)};
+    title: t.attention.refused(refused.length)};
+  if (others.length > 0)
+    yield {icon: "warn", link: "#changes", title: t.attention.otherResults(others.length)};
   if (proposers.length > 0) yield {icon: "approve", link: "#approvals",
     title: t.attention.approvals(proposers.length),
     text: t.attention.proposedBy(formatList([...new Set(proposers)]))};

@@ -16,14 +16,17 @@ import {showInvisible} from "../texts/names";
 import {Note} from "../ui/basics";
 import {AfterRestore} from "./after_restore";
 
-/** Returns the task that names the witnesses that have been absent for two minutes. */
+/** Returns the task that names the witnesses that have been absent or unable to vote for two minutes. */
 export async function listSiteTasks(): Promise<Task[]> {
   if (!looksAfterNode()) return [];
   const {sites, may_fail: reserve}: SiteList = await client.request("/v1/sites");
-  const names = sites.filter(({missed}) => missed).map(({name}) => showInvisible(name));
+  const missing = sites.filter(({missed}) => missed);
+  const names = missing.map(({name}) => showInvisible(name));
   if (names.length === 0) return [];
   const text = reserve === 0 ? t.survival.missedLast : t.survival.missedAdvice;
-  return [{icon: "warn", link: "#network", title: t.survival.missed(formatList(names)), text}];
+  const isConnected = missing.some(({presence}) => presence === "present");
+  const title = (isConnected ? t.survival.silent : t.survival.missed)(formatList(names));
+  return [{icon: "warn", link: "#network", title, text}];
 }
 
 /** Every user sees this on every page. */

@@ -11,6 +11,7 @@ import {
   attention, functions, hasRole, isForMe, isLoneOffice, isManager, listUnanswered, looksAfterNode,
   mayCall, maySeeReads, me, network, organisations, readableCollections,
 } from "../state/network";
+import {otherResults, unsavedChanges} from "../state/open_questions";
 import {listBrowserViews, listOwnLinks} from "../state/own_views";
 import {linkTo, route} from "../state/router";
 import {inbox, showWaiting, waitingViews} from "../state/waiting";
@@ -66,12 +67,13 @@ function Account() {
     <Link to={["sign-in"]} icon="lock" label={t.common.signIn}/>
   </>;
   const states: ChangeState[] = ["refused", "waiting", "saved"];
+  const isAsked = unsavedChanges.value.length + otherResults.value.length > 0;
   const worst = states.find((state) => changes.value.some((one) => one.state.value === state)) ??
     (route.value[0] === "home" && hasLoneChanges() ? "alone" : undefined);
   return <>
     <a href="#changes">
-      <Badge state={worst ?? "final"}>
-        {worst ? `${t.changes.title}: ${t.states[worst]}` : t.changes.allFinal}
+      <Badge state={isAsked ? "refused" : worst ?? "final"}>
+        {isAsked ? t.changes.needLook : worst ? `${t.changes.title}: ${t.states[worst]}` : t.changes.allFinal}
       </Badge>
     </a>
     <a href="#settings">

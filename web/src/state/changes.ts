@@ -30,6 +30,8 @@ export type Description = {
   records?: RecordName[];
   /** That of the entry of the inbox which the change accepts. */
   mark?: string;
+  /** The number of a dropped transaction with these actions.  No higher one is used. */
+  droppedSeq?: number;
   /** Returns a better description when the transaction has a receipt. */
   describeApplied?: (transaction: Transaction) => Description;
 };
@@ -100,6 +102,8 @@ export class Change {
   error?: unknown;
 
   #describeApplied: Description["describeApplied"];
+  /** It counts as refused, but another node can still apply it. */
+  #isDropped = signal(false);
 
   constructor(public description: Description) {
     this.#describeApplied = description.describeApplied;
@@ -115,7 +119,9 @@ export class Change {
     let attempt = async () => {
       const actions = await makeActions();
       if (walletId.value !== this.wallet) throw new SignedOutError();
-      return client.submit(actions, {orPropose: true, functions: seen, mark: this.description.mark,
+      const {mark, droppedSeq} = this.description;
+      const seq = droppedSeq && Math.min(droppedSeq, (await client.member(this.wallet!)).next_seq);
+      return client.submit(actions, {orPropose: true, functions: seen, mark, seq,
         acceptNewReaders: acceptsReaders(actions, seen)});
     };
     while (!this.accepted.value) {
@@ -174,7 +180,7 @@ export class Change {
     const timer = setTimeout(() => {
       if (!this.transaction?.final) this.note.value = t.sending.slow;
     }, SLOW_MS);
-    await waitUntil(() => !this.isOpen && !this.isAlone.value);
+    await waitUntil(() => !this.isOpen && !this.isAlone.value && !this.#isDropped.value);
     clearTimeout(timer);
     stop();
   }
@@ -184,11 +190,13 @@ export class Change {
   }
 
   #update(transaction: Transaction) {
-    const {id, status, shared, failure, reason} = this.transaction = transaction;
+    const {id, status, shared, failure} = this.transaction = transaction;
     const state = decideOutcome(transaction);
     if (transaction.final) noteFinal(transaction.height);
-    if (state === "lost" || state === "refused")
-      return this.#refuse(describeMessage(failure?.message ?? reason ?? t.states.refused));
+    this.#isDropped.value = state === "dropped";
+    if (state === "dropped" || state === "lost") return this.#refuse(t.sending.dropped);
+    if (state === "refused")
+      return this.#refuse(describeMessage(failure?.message ?? t.states.refused));
     if (state !== "waiting")
       this.description = this.#describeApplied?.(transaction) ?? this.description;
     // No event says that a second node has received the block.

@@ -35,7 +35,7 @@ export type Backup = NonNullable<Api.PrivateStatus["backup"]>;
 
 export const NETWORK_ROLES = ["admin", "miner", "witness"];
 const NO_ATTENTION: Attention =
-  {height: 0, waiting: [], refused: [], changes: [], join_requests: []};
+  {height: 0, waiting: [], refused: [], other_results: [], changes: [], join_requests: []};
 
 export const welcome = signal<Welcome | undefined>(undefined);
 /** The network is closed, and nobody is signed in.  The node then answers almost nothing. */

@@ -156,8 +156,8 @@ const texts: Texts = {
     insecure: "Dieser Browser kann nur über https signieren. Fragen Sie den Betreiber des Servers.",
     futureBlock: "Der letzte Block dieses Knotens liegt in der Zukunft. Er kann daher nichts " +
       "speichern. Bitten Sie die Person, die ihn betreibt, seine Uhr und seinen Status zu prüfen.",
-    token_expired: "Das war zu lange unterwegs. Speichern Sie es noch einmal.",
-    token_not_yet_valid: "Die Uhr dieses Computers geht vor. Stellen Sie sie richtig.",
+    token_expired: "Die Uhr des Servers oder dieses Computers geht falsch, oder die Änderung hat einen Tag gewartet.",
+    token_not_yet_valid: "Die Uhr des Servers geht nach, oder die dieses Computers geht vor.",
     unknown_action: "Das ist nicht mehr möglich.",
     missing_role: "Dafür fehlt Ihnen die Rolle. Ein Admin kann sie Ihnen geben.",
     values_unerased: "Die Tabelle hat noch private Werte. Setzen Sie dort die Stilllegung fort.",
@@ -177,6 +177,7 @@ const texts: Texts = {
   changes: {
     title: "Ihre Änderungen",
     allFinal: "Alle Änderungen sind gespeichert",
+    needLook: "Prüfen Sie Ihre Änderungen",
     inTerminal: "Bestätigen Sie es im Terminal.",
     offline: (time) => `Der Server antwortet seit ${time} nicht.`,
     offlineAdvice: "Was Sie speichern, bleibt in diesem Tab und wird später gesendet.",

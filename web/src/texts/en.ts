@@ -91,8 +91,8 @@ const texts = {
     insecure: "This browser can only sign over https. Ask the person who runs the server.",
     futureBlock: "The last block of this node is in the future, so it cannot save changes. " +
       "Ask the person who runs it to check its clock and its status.",
-    token_expired: "This change expired before it could be saved. Save it again.",
-    token_not_yet_valid: "This computer’s clock is fast. Set it right, then try again.",
+    token_expired: "The clock of the server or of this computer is wrong, or the change has waited for a day.",
+    token_not_yet_valid: "The clock of the server is slow, or that of this computer is fast.",
     unknown_action: "This can no longer be done.",
     missing_role: "You do not have the role for this. An admin can give it to you.",
     values_unerased: "The table still has private values. Open it, and continue the retirement.",
@@ -112,6 +112,7 @@ const texts = {
   changes: {
     title: "Your changes",
     allFinal: "All changes are saved",
+    needLook: "Look at your changes",
     inTerminal: "Confirm it in the terminal.",
     offline: (time: string) => `No answer from the server since ${time}.`,
     offlineAdvice: "What you save is kept in this tab and sent as soon as it answers.",

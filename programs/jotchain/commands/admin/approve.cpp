@@ -7,7 +7,7 @@
 #include "cli/common_options.hpp"
 #include "client/errors.hpp"
 #include "client/open_changes.hpp"
-#include "client/transactions.hpp"
+#include "client/submitting/writing.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "programs/jotchain/cli/confirm.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -53,8 +53,7 @@ void approve(const ApproveOptions& options, const std::string& id,
     else if (!signer)
         signer = open_wallet(common, Consent::unlocked_wallet);
     const auto action = base::Json::object({{"action", "approve_change"}, {"change", change.id}});
-    const auto accepted = submit_or_propose(*signer, node, {action}, {}, {}, common.force);
-    wait_until_saved(node, accepted.id, kBlockWaitSeconds);
+    write_actions(*signer, node, {action}, {.force = common.force});
     report_change(node, change.id, "Approved.", common.json);
 }
 

@@ -11,7 +11,7 @@
 #include "client/errors.hpp"
 #include "client/lists/collections.hpp"
 #include "client/node.hpp"
-#include "client/transactions.hpp"
+#include "client/submitting/writing.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 #include "registers/period.hpp"
@@ -79,10 +79,9 @@ void require_incidents_contract(const Node& node, jose::Signer& signer) {
         throw RefusedError{"The contract for incidents conflicts with another one. `jotchain "
                            "contract register incidents` says why."};
     auto id = find_contract_proposal(node, compared);
-    if (id.empty()) {
-        id = submit_or_propose(signer, node, upload_contract(node, signer, source, compared)).id;
-        wait_until_saved(node, id, kBlockWaitSeconds);
-    }
+    if (id.empty())
+        id = write_actions(signer, node, upload_contract(node, signer, source, compared))
+                 .submission.id;
     if (!node.find(address))
         throw RefusedError{"The incident is not recorded yet. Other admins must first approve its "
                            "contract with `jotchain approve " +

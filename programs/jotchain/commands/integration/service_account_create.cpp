@@ -37,6 +37,10 @@ void create_service_account(const ServiceAccountCreateOptions& options) {
             manager.submit(base::Json::object({{"action", "staff.add"},
                                                {"roles", signed_roles},
                                                {"token", text_of(action, "token")}}));
+    } catch (const UnknownOutcomeError& error) {
+        throw UnknownOutcomeError{std::string{error.what()} +
+                                  "\nIf it applies, give the account a key with `jotchain "
+                                  "service-account add-key`."};
     } catch (const RefusedError& error) {
         throw RefusedError{std::string{error.what()} +
                            "\nThe account is not complete. Run `jotchain service-account remove`, "

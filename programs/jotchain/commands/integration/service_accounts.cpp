@@ -11,7 +11,7 @@
 #include "base/time_text.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
-#include "client/transactions.hpp"
+#include "client/submitting/writing.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "devnet/shell_word.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -53,8 +53,7 @@ ManagerLogin::ManagerLogin(const cli::CommonOptions& common)
       credential{node, text_of(log_in(*signer, node, {"private"}), "access_token")} {}
 
 void ManagerLogin::submit(const Json& action) const {
-    const auto accepted = submit_transaction(*signer, node, Json::Array(1, action));
-    wait_until_saved(node, text_of(accepted, "id"), kBlockWaitSeconds);
+    write_actions(*signer, node, Json::Array(1, action), {.may_propose = false});
 }
 
 Json request_service_accounts(const Credential& credential) {

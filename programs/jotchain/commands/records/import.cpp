@@ -187,10 +187,8 @@ class ImportCommand {
                 say(fmt::format("The rows are {} after {:.1f} s.", state, elapsed.count()));
         };
         if (count_changes() > 0) say("The rows are being sent.");
-        job_.send(signer, make_progress("Sent"));
-        say_time("in blocks");
-        if (options_.final) job_.wait_until_all_final();
-        if (options_.final || job_.is_final()) say_time("final");
+        job_.send(signer, make_progress("Sent"), [&] { say_time("in blocks"); });
+        say_time("final");
     }
 
     const TableImportOptions& options_;
@@ -274,8 +272,7 @@ void add_import(cli::CommandLine& line) {
     options.readers.add_to(command);
     command.add_flag("--dry-run", options.dry_run, "only show the preview");
     command.add_flag("--yes", options.yes, "do not ask");
-    command.add_flag("--final", options.final,
-                     "wait until all rows are final, even if finality is late");
+    command.add_flag("--final", options.final, "the command always waits for this").hidden();
     command.add_number("--wait SECONDS", options.settings.wait_seconds, {1, 1'000'000},
                        "maximum time to wait for a block, and for its finality");
     add_common_options(command, options.common, {.node = true, .wallet = true});

@@ -91,7 +91,7 @@ void notarise_files(const NotariseOptions& options) {
     const auto batch = prepare_batch(plan, session.node(), session.signer().key());
     FinishedBatch finished;
     try {
-        finished = finish_batch(session.node(), session.signer(), batch, print_error);
+        finished = finish_batch(session.node(), session.signer(), batch);
         write_notary_file(plan.proof, to_json(finished.proof));
     } catch (const std::exception&) {
         print_error("note: There is no proof yet. When the following error is resolved, run the "

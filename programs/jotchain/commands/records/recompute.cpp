@@ -76,7 +76,7 @@ void add_recompute(cli::CommandLine& line) {
         .required();
     command.add_flag("--dry-run", options.settings.is_dry_run, "only count the records");
     command.add_number("--wait SECONDS", options.settings.wait_seconds, {1, 1'000'000},
-                       "maximum time to wait for a block");
+                       "maximum time to wait for a block, and for its finality");
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { recompute_collection(options); });
 }

@@ -25,11 +25,12 @@ struct ResubmitOptions {
     std::vector<std::string> ids;
 };
 
-/// Waits until the transaction that replaces the lost one is in a block, and prints the block.
+/// Waits until the transaction that replaces the lost one is final, and prints the block.
 void print_block_of(const cli::CommonOptions& common, const Node& node, const std::string& lost,
                     const Submission& submitted) {
     const auto& id = submitted.id;
-    const auto found = wait_until_saved(node, id, kBlockWaitSeconds);
+    const auto found =
+        wait_until_final(node, wait_until_saved(node, id, kBlockWaitSeconds), kFinalWaitSeconds);
     const auto height = number_of(found, "height");
     if (common.json)
         return print_json(Json::object({{"height", height}, {"id", id}, {"lost", lost}}));
@@ -59,6 +60,8 @@ void resubmit(const ResubmitOptions& options) {
     const auto attempt = [&failed](const std::string& id, const auto& action) {
         try {
             action();
+        } catch (const UnknownOutcomeError&) {
+            throw;
         } catch (const RefusedError& why) {
             ++failed;
             print_error(id + ": " + why.what());
@@ -81,15 +84,16 @@ void resubmit(const ResubmitOptions& options) {
 void add_resubmit(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "resubmit",
-         .summary = "Submit the actions of lost transactions again.",
+         .summary = "Submit the actions of dropped and lost transactions again.",
          .details =
-             "A transaction is lost if the node had accepted it, but it is now neither "
-             "pending nor in the chain. `jotchain status` lists such transactions. Their actions "
+             "A transaction is dropped if the node had accepted it, but it is now neither pending "
+             "nor in the chain. It is lost once no block can take it any more. `jotchain status` "
+             "lists both kinds. The command makes sure that each applies only once. Their actions "
              "apply after all that has happened since, and may overwrite newer values.",
          .example = "jotchain resubmit"});
     auto& options = command.make_options<ResubmitOptions>();
     command.add_list("id", options.ids,
-                     "ids of the transactions (default: all lost ones of the wallet)");
+                     "ids of the transactions (default: all of the wallet that need no check)");
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { resubmit(options); });
 }

@@ -149,7 +149,7 @@ void submit(const SubmitOptions& options) {
 void add_submit(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "submit",
-         .summary = "Sign and submit a transaction, and wait until it is saved.",
+         .summary = "Sign and submit a transaction, and wait until it is final.",
          .details =
              "Name an action and its fields; `jotchain actions` lists them. A generated update_… "
              "needs only the key and the fields that change; FIELD= removes an optional one. "
@@ -160,9 +160,10 @@ void add_submit(cli::CommandLine& line) {
              "A list of such objects is sent as one transaction each, in order, until one fails. "
              "Write private values, such as the name "
              "of a student, like all others. The command signs only their digests, and gives the "
-             "values to the node separately. It returns when the transaction is final. If that "
-             "takes more than 2 s, or the network has protocol version 1, it returns when a block "
-             "has the transaction.",
+             "values to the node separately. If the transaction is not final in time, the command "
+             "ends with exit status 4, and the wallet's next commands sign nothing until its "
+             "outcome is known. A change of miners or witnesses needs only a block, because "
+             "finality may wait for it.",
          .example = "jotchain submit add_course course.id=C002 course.name=\"Beginner's Physics\" "
                     "course.department=Physics"});
     auto& options = command.make_options<SubmitOptions>();
@@ -181,7 +182,8 @@ void add_submit(cli::CommandLine& line) {
                      "makes it safe to repeat the command on this machine: the actions apply only "
                      "once for each KEY, such as the number of an invoice");
     command.add_flag("--final", options.wait.final,
-                     "always wait until the block is final, so that no other chain can replace it");
+                     "print the line `final after …` on standard output, and wait for the finality "
+                     "of a change of miners or witnesses too");
     command.add_flag("--no-wait", options.wait.no_wait,
                      "return when the node has accepted the transaction");
     command.add_number("--wait SECONDS", options.wait.block_seconds, kSeconds,

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <chrono>
 #include <iterator>
-#include <map>
 #include <sstream>
 #include <utility>
 
@@ -30,15 +29,11 @@ constexpr std::chrono::milliseconds kGatherTime{10};
 constexpr std::size_t kPendingBytesMax = 4 * (engine::kPoolBytesMax + engine::kLostBytesMax);
 
 std::string pending_text(const engine::View& view) {
-    std::map<std::uint64_t, const std::string*> tokens;
-    view.pending.for_each([&](const base::Hash&, const engine::PendingTransaction& waiting) {
-        tokens.emplace(waiting.arrival, &waiting.token);
-    });
     std::string text;
-    for (const auto& [arrival, token] : tokens) text.append(*token) += '\n';
+    for (const auto& token : engine::list_pending_tokens(view)) text.append(token) += '\n';
     for (const auto& lost : *view.lost) {
         if (lost->height || lost->sent_again) continue;
-        const auto expired_for = view.now.seconds - ledger::parse_tx(lost->token)->exp.seconds;
+        const auto expired_for = view.now.seconds - lost->exp.seconds;
         if (expired_for < engine::kLostSeconds)
             text.append(kLostPrefix).append(lost->token) += '\n';
     }

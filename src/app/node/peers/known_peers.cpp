@@ -39,7 +39,8 @@ std::vector<std::string> KnownPeers::load() {
         if (const auto wallet =
                 base::id_from_text<base::WalletId>(loose::text_or_empty(item, "wallet")))
             add_site(*wallet,
-                     {loose::text_or_empty(item, "address"), loose::text_or_empty(item, "origin")});
+                     {loose::text_or_empty(item, "address"), loose::text_or_empty(item, "origin"),
+                      loose::number_or(item, "absent_since", 0)});
         const auto* address = item.string();
         if (address != nullptr && wire::is_https_origin(*address) && origins_.size() < kNamesMax)
             origins_.push_back(*address);
@@ -91,9 +92,14 @@ void KnownPeers::add_site(const base::WalletId& wallet, Site site) {
 void KnownPeers::update_sites(const engine::SiteTable& table, const IsRevoked& is_revoked) {
     const auto before = sites_;
     std::erase_if(sites_, [&](const auto& one) { return is_revoked(one.first); });
-    for (const auto& [wallet, site] : table.sites())
-        if (site.facts && wallet != table.own())
-            add_site(wallet, {site.facts->address, site.facts->origin});
+    for (const auto& [wallet, site] : table.sites()) {
+        if (wallet == table.own()) continue;
+        const auto known = sites_.find(wallet);
+        auto next = known == sites_.end() ? Site{} : known->second;
+        if (site.facts) next = {site.facts->address, site.facts->origin};
+        next.absent_since = site.voters > 0 && !site.is_at_work() ? site.since.seconds : 0;
+        add_site(wallet, std::move(next));
+    }
     if (sites_ != before) write();
 }
 
@@ -112,6 +118,18 @@ OriginChoice::Origins KnownPeers::list_origins() const {
     return origins;
 }
 
+std::map<base::WalletId, base::Time> KnownPeers::list_absences() const {
+    std::map<base::WalletId, base::Time> absences;
+    for (const auto& [wallet, site] : sites_)
+        if (site.absent_since > 0) absences[wallet] = {site.absent_since};
+    return absences;
+}
+
+bool KnownPeers::is_empty() const {
+    return all().empty() && origins_.empty() && list_sites_except({}).empty() &&
+           list_origins().announced.empty();
+}
+
 std::vector<std::string> KnownPeers::all() const {
     auto list = names_;
     list.insert(list.end(), addresses_.begin(), addresses_.end());
@@ -122,9 +140,11 @@ void KnownPeers::write() const {
     Json::Array list;
     for (const auto& known : all()) list.emplace_back(known);
     for (const auto& origin : origins_) list.emplace_back(origin);
-    for (const auto& [wallet, site] : sites_)
-        list.push_back(Json::object(
+    for (const auto& [wallet, site] : sites_) {
+        auto& item = list.emplace_back(Json::object(
             {{"address", site.address}, {"origin", site.origin}, {"wallet", base::text(wallet)}}));
+        if (site.absent_since > 0) item.set("absent_since", site.absent_since);
+    }
     base::write_if_space([&] { dir_.write_file(kPeersFile, base::write_json(Json{list}), 0644); });
 }
 

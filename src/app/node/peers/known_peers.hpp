@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <set>
@@ -23,6 +24,7 @@ namespace node {
 /// It ends with an object for each *site*: the address and the origin that a member has announced
 /// in its last note. With those, a node finds the others although they have moved and the node of
 /// its link is gone. A member chooses that address freely, so the caller must check where it leads.
+/// The object of a witness that is not at work says since when.
 class KnownPeers {
   public:
     using IsRevoked = std::function<bool(const base::WalletId&)>;
@@ -42,14 +44,16 @@ class KnownPeers {
     [[nodiscard]] std::set<std::string> list_sites_except(
         const std::set<base::WalletId>& connected) const;
     [[nodiscard]] OriginChoice::Origins list_origins() const;
-    [[nodiscard]] bool is_empty() const {
-        return names_.empty() && addresses_.empty() && origins_.empty() && sites_.empty();
-    }
+    /// See engine::SiteReports::absences.
+    [[nodiscard]] std::map<base::WalletId, base::Time> list_absences() const;
+    /// Returns true if it has no address and no origin.
+    [[nodiscard]] bool is_empty() const;
 
   private:
     struct Site {
         std::string address;
         std::string origin;
+        std::int64_t absent_since = 0;  // 0: it was at work
         bool operator==(const Site&) const = default;
     };
 

@@ -102,6 +102,24 @@ TEST_F(KnownSitesTest, leaves_out_connected_and_revoked_members) {
     EXPECT_EQ(update_and_restart(), Addresses{});
 }
 
+TEST_F(KnownSitesTest, keeps_the_beginning_of_an_absence_across_a_restart) {
+    reports.sites[alpha].voters = reports.sites[beta].voters = 1;
+    const auto is_revoked = [](const auto&) { return false; };
+    peers.update_sites({reports, {}, {1'000}}, is_revoked);
+    peers.load();
+    reports.absences = peers.list_absences();
+    const engine::SiteTable restarted{reports, {}, {5'000}};
+    EXPECT_EQ(restarted.find(alpha)->since, base::Time{1'000});
+
+    reports.connections[alpha] = 4;
+    reports.sites[own].facts.value().connections[alpha] = 4;
+    reports.sites[alpha].facts.value().connections[own] = 4;
+    reports.sites[alpha].facts.value().voting = engine::SiteVoting::yes;
+    peers.update_sites({reports, restarted, {5'010}}, is_revoked);
+    peers.load();
+    EXPECT_EQ(peers.list_absences(), (std::map<base::WalletId, base::Time>{{beta, {1'000}}}));
+}
+
 TEST_F(KnownSitesTest, tells_the_origins_of_the_operator_from_those_of_members) {
     peers.add_names({"https://link.example", "https://UPPER.example", "http://plain.example"});
     reports.sites[alpha].facts.value().origin = "https://alpha.example";

@@ -3,7 +3,7 @@
 #include <functional>
 
 #include "api/request.hpp"
-#include "base/buckets.hpp"
+#include "base/bucket.hpp"
 #include "os/job_queue.hpp"
 
 namespace node {

@@ -11,7 +11,7 @@
 
 #include "api/access/limits.hpp"
 #include "api/access/stranger_limits.hpp"
-#include "base/buckets.hpp"
+#include "base/bucket.hpp"
 #include "node/auth/logins.hpp"
 #include "node/auth/metrics_tokens.hpp"
 #include "node/auth/own_origins.hpp"

@@ -31,8 +31,8 @@ class PlainJobs::Job final : public client::Transport, public client::Clock {
     api::Response serve(api::PlainRequest what) {
         return plain_api::serve(what,
                                 {request_, client::Node{"this node", std::nullopt, *this, *this},
-                                 view_->tip->state, std::bind_front(&Job::sign, this), jobs_.turns_,
-                                 jobs_.attempts_});
+                                 view_->tip->state, jobs_.parts_.view,
+                                 std::bind_front(&Job::sign, this), jobs_.turns_, jobs_.attempts_});
     }
 
   private:

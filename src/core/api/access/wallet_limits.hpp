@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "api/access/limits.hpp"
-#include "base/buckets.hpp"
+#include "base/bucket.hpp"
 
 namespace api {
 

@@ -112,10 +112,12 @@ void EventIndex::update_unmined() {
         return last_number_;
     };
     for (const auto& lost : *view_->lost) {
-        if (lost_numbers_.insert(was_lost.extract(lost->id)).inserted) continue;
-        auto data = transaction_event(lost->id, lost->wallet, "lost", false);
-        data.set("refusal", *lost_document(*lost).find("reason"));
-        lost_numbers_[lost->id] = add(lost->wallet, data);
+        const std::pair key{lost->id, lost->is_lost(*view_->final)};
+        if (lost_numbers_.insert(was_lost.extract(key)).inserted) continue;
+        auto data =
+            transaction_event(lost->id, lost->wallet, key.second ? "lost" : "dropped", false);
+        data.set("refusal", *lost_document(*lost, *view_).find("reason"));
+        lost_numbers_[key] = add(lost->wallet, data);
     }
     view_->pending.for_each([&](const base::Hash&, const engine::PendingTransaction& tx) {
         if (pending_numbers_.insert(was_pending.extract(tx.id)).inserted) return;

@@ -55,7 +55,7 @@ class BlockEvents {
 /// thread-safe.
 class EventIndex {
   public:
-    /// The event of a transaction that is pending or lost.
+    /// The event of a transaction that is pending, dropped or lost.
     struct UnminedEvent {
         base::WalletId wallet;
         std::string data;
@@ -89,7 +89,7 @@ class EventIndex {
     std::list<BlockEvents> blocks_;  // the one that was used last comes first
     std::map<std::uint64_t, UnminedEvent> unmined_;
     std::map<base::EntryId, std::uint64_t> pending_numbers_;
-    std::map<base::EntryId, std::uint64_t> lost_numbers_;
+    std::map<std::pair<base::EntryId, bool>, std::uint64_t> lost_numbers_;  // true: not dropped
     std::uint64_t last_number_ = 0;
     bool is_unmined_current_ = false;
 };

@@ -162,13 +162,16 @@ Json transaction_document(const engine::View& view, const base::EntryId& id,
                                   {"token", token}});
         if (auto failure = failure_document(*view.tip, token, receipt, place->height))
             json.set("failure", std::move(*failure));
+        if (const auto changed = std::ranges::find(*view.changed, id, &engine::ChangedResult::id);
+            changed != view.changed->end())
+            json.set("differences", changed->differences);
         return with_organisation(std::move(json), receipt.sender, place->height, view.tip->state);
     }
     if (const auto* waiting = view.pending.find(id.hash))
         return Json::object(
             {{"final", false}, {"id", id.hex()}, {"status", "pending"}, {"token", waiting->token}});
     const auto lost = std::ranges::find(*view.lost, id, &engine::LostTransaction::id);
-    return lost == view.lost->end() ? Json{} : lost_document(**lost);
+    return lost == view.lost->end() ? Json{} : lost_document(**lost, view);
 }
 
 Json chain_document(const engine::View& view) {

@@ -9,6 +9,7 @@
 #include "api/handler_checks.hpp"
 #include "api/problems.hpp"
 #include "api/records/documents.hpp"
+#include "api/records/lost.hpp"
 #include "api/records/old_blocks.hpp"
 #include "api/records/read_notes.hpp"
 #include "api/status/history_status.hpp"
@@ -396,15 +397,14 @@ Outcome find_disclosures(const NodeRequest& request) {
 Outcome get_disclosures(const NodeRequest& request) {
     const auto& view = request.view;
     if (auto refusal = refuse_unready(view)) return std::move(*refusal);
-    const auto id = base::id_from_hex<base::EntryId>(request.path.at("transaction"));
-    const auto lost =
-        std::ranges::find(*view.lost, id.value_or(base::EntryId{}), &engine::LostTransaction::id);
-    if (lost == view.lost->end())
-        return problem(404, "Not Found", "This node knows no lost transaction with this id.");
-    if (!request.http.caller.has_api_key && request.http.caller.wallet != (*lost)->wallet)
+    const auto unapplied = find_unapplied(request);
+    if (!unapplied)
+        return problem(404, "Not Found",
+                       "This node knows no dropped or refused transaction with this id.");
+    if (!request.http.caller.has_api_key && request.http.caller.wallet != unapplied->sender)
         return problem(403, "Forbidden", "Only its sender may read the values of a transaction.");
     Json::Array disclosures;
-    for (const auto& value : values_of_token(view, (*lost)->token))
+    for (const auto& value : values_of_token(view, unapplied->token))
         if (auto text = view.private_values->values.read(value))
             disclosures.emplace_back(std::move(*text));
     if (const auto& reads = request.http.caller.reads; reads && !disclosures.empty())

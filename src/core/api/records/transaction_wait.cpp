@@ -74,9 +74,14 @@ bool is_shared(const engine::View& view, const chain::ExecutedBlock& block) {
 
 bool is_wait_over(const engine::View& view, const base::EntryId& id, WaitGoal goal) {
     const auto* position = view.tip->find_entry(id);
-    if (position == nullptr)
-        return view.pending.find(id.hash) == nullptr &&
-               std::ranges::contains(*view.lost, id, &engine::LostTransaction::id);
+    if (position == nullptr) {
+        const auto dropped = std::ranges::find(*view.lost, id, &engine::LostTransaction::id);
+        if (view.pending.find(id.hash) != nullptr || dropped == view.lost->end()) return false;
+        // If a block has used its number, it is lost as soon as that block is final.
+        const auto& transaction = **dropped;
+        return transaction.is_lost(*view.final) ||
+               ledger::last_seq(view.tip->state, transaction.wallet).seq < transaction.seq;
+    }
     if (position->height <= view.final->height()) return true;
     if (goal == WaitGoal::final) return false;
     const auto& block = *view.tip->ancestor(position->height);

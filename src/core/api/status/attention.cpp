@@ -62,6 +62,14 @@ class AttentionLists {
         return items;
     }
 
+    Json::Array list_other_results() {
+        Json::Array items;
+        for (const auto& result : *view_.changed | std::views::reverse)
+            if (is_selected(result.wallet) && reserve_item(items))
+                items.push_back(result.to_json());
+        return items;
+    }
+
     Json::Array list_changes(ledger::ValidationCache& cache, KeyReplacements& replacements,
                              ContractReviews& contracts, const NodeInfo& info) {
         std::multimap<base::Time, std::pair<std::string, ledger::Change>> by_time;
@@ -140,10 +148,11 @@ class AttentionLists {
             if (lost->sent_again || !is_selected(lost->wallet)) continue;
             if (!reserve_item(items)) break;
             auto& item = items.emplace_back(describe_refused(lost->token, lost->wallet));
-            const auto details = lost_document(*lost);
+            const auto details = lost_document(*lost, view_);
             for (const char* name : {"reason", "since", "status"})
                 item.set(name, *details.find(name));
             if (const Json* rule = details.find("name")) item.set("code", *rule);
+            if (details.find("needs_check") != nullptr) item.set("needs_check", true);
         }
         return items;
     }
@@ -230,6 +239,7 @@ Response answer_attention(std::string_view query, const engine::View& view, base
     auto answer = Json::object({{"height", view.tip->height().value}});
     answer.set("changes", lists.list_changes(cache, replacements, contracts, info));
     answer.set("join_requests", std::move(join_requests));
+    answer.set("other_results", lists.list_other_results());
     answer.set("refused", lists.list_refused(refusals));
     answer.set("waiting", lists.list_waiting());
     answer.set("truncated", lists.is_truncated());

@@ -246,7 +246,7 @@ std::vector<Metric> finality_metrics() {
          "Votes that the newest checkpoint lacks for two thirds.",
          [](Sources in) { return sample(missing_votes(in.view)); }},
         {"jotchain_absent_witnesses", gauge,
-         "Witnesses that this node has not reached for two minutes, not even through other nodes.",
+         "Witnesses that have been out of reach or unable to vote for two minutes.",
          [](Sources in) { return sample(list_missed_witnesses(in.view).size()); }},
         {"jotchain_voting", gauge,
          "1 if this node votes as a witness.",

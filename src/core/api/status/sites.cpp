@@ -6,11 +6,13 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <ranges>
 #include <tuple>
 #include <utility>
 
 #include "api/status/wallet_names.hpp"
 #include "base/loose_json.hpp"
+#include "base/waits.hpp"
 #include "ledger/members.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "ledger/organisations/record_lists.hpp"
@@ -25,9 +27,15 @@ namespace {
 constexpr std::int64_t kMissedSeconds = 120;   // a restart or an upgrade takes less
 constexpr std::int64_t kSettlingSeconds = 30;  // until all notes show a change
 
-bool is_missed_witness(const engine::Site& site, base::Time now) {
-    return site.voters > 0 && site.presence == engine::Presence::absent &&
-           now.seconds - site.since.seconds >= kMissedSeconds;
+bool lacks_votes(const engine::Site& site) {
+    return site.voters > 0 && site.presence != engine::Presence::unknown && !site.is_at_work();
+}
+
+/// The node has other messages about its own votes.
+bool is_missed_witness(const base::WalletId& wallet, const engine::View& view) {
+    const auto& site = *view.sites->find(wallet);
+    return wallet != view.sites->own() && lacks_votes(site) &&
+           view.now.seconds - site.since.seconds >= kMissedSeconds;
 }
 
 const char* name_presence(engine::Presence presence) {
@@ -56,7 +64,7 @@ Json describe_site(const ledger::Wallet& wallet, const engine::Site& site, const
     auto json = Json::object({{"connections", ledger::ids_to_json(neighbours)},
                               {"miner", site.is_miner},
                               {"mines", site.is_miner && site.is_present() && site.would_mine()},
-                              {"missed", is_missed_witness(site, view.now)},
+                              {"missed", is_missed_witness(wallet.id, view)},
                               {"name", wallet.name},
                               {"own", wallet.id == view.sites->own()},
                               {"presence", name_presence(site.presence)},
@@ -103,7 +111,7 @@ Json describe_sites(const engine::View& view, const NodeInfo& info) {
 bool has_just_left(const engine::View& view, const base::WalletId& wallet) {
     const auto left = view.departures.find(wallet);
     return left != view.departures.end() &&
-           view.now.seconds - left->second.seconds <= kSettlingSeconds;
+           base::seconds_since(left->second, view.now) <= kSettlingSeconds;
 }
 
 const engine::Site* find_running_site(const engine::View& view, const base::WalletId& wallet) {
@@ -113,24 +121,39 @@ const engine::Site* find_running_site(const engine::View& view, const base::Wall
 
 std::vector<base::WalletId> list_missed_witnesses(const engine::View& view) {
     std::vector<base::WalletId> missed;
-    for (const auto& [wallet, site] : view.sites->sites())
-        if (is_missed_witness(site, view.now)) missed.push_back(wallet);
+    for (const auto& wallet : view.sites->sites() | std::views::keys)
+        if (is_missed_witness(wallet, view)) missed.push_back(wallet);
     return missed;
 }
 
+std::size_t count_lacking_voters(const engine::View& view) {
+    std::size_t count = 0;
+    for (const auto& site : view.sites->sites() | std::views::values)
+        if (lacks_votes(site)) count += site.voters;
+    return count;
+}
+
 std::string warn_of_missed_witnesses(const engine::View& view) {
-    const auto missed = list_missed_witnesses(view);
-    if (missed.empty()) return {};
-    return fmt::format(
-        "These witnesses have been absent for more than two minutes: {}.{} Ask their operators to "
-        "start or connect their nodes.",
-        list_wallet_names(view.tip->state, missed),
-        view.sites->may_fail() == 0 ? " The next failure can stop the network." : "");
+    std::vector<base::WalletId> absent;
+    std::vector<base::WalletId> silent;
+    for (const auto& wallet : list_missed_witnesses(view))
+        (view.sites->find(wallet)->is_present() ? silent : absent).push_back(wallet);
+    if (absent.empty() && silent.empty()) return {};
+    const auto name = [&view](const char* how, const std::vector<base::WalletId>& wallets) {
+        return wallets.empty()
+                   ? ""
+                   : fmt::format("These witnesses have been {} for more than two minutes: {}. ",
+                                 how, list_wallet_names(view.tip->state, wallets));
+    };
+    return fmt::format("{}{}{}Ask their operators to {}.", name("absent", absent),
+                       name("unable to vote", silent),
+                       view.sites->may_fail() == 0 ? "The next failure can stop the network. " : "",
+                       silent.empty() ? "start or connect their nodes" : "run `jotchain status`");
 }
 
 std::vector<base::WalletId> list_bottlenecks(const engine::View& view) {
     const auto& table = *view.sites;
-    if (view.now.seconds - table.changed().seconds < kSettlingSeconds) return {};
+    if (base::seconds_since(table.changed(), view.now) < kSettlingSeconds) return {};
     return {table.bottlenecks().begin(), table.bottlenecks().end()};
 }
 

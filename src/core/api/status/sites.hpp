@@ -19,7 +19,9 @@ bool has_just_left(const engine::View& view, const base::WalletId& wallet);
 /// Returns null unless the roll call shows that this node runs, directly connected or not.
 const engine::Site* find_running_site(const engine::View& view, const base::WalletId& wallet);
 
-/// Returns the witnesses that have been absent for two minutes.
+/// Returns how many voters the table shows as absent or unable to vote at present.
+std::size_t count_lacking_voters(const engine::View& view);
+/// Returns the other witnesses that have been so for two minutes.
 std::vector<base::WalletId> list_missed_witnesses(const engine::View& view);
 /// Returns an empty text if there are none.  It does not change with the time.
 std::string warn_of_missed_witnesses(const engine::View& view);

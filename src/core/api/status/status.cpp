@@ -124,9 +124,7 @@ void add_leaders(Json& status, const engine::View& view) {
 /// An idle network has no late blocks, so absent witnesses count too.
 bool is_finality_stalled(const engine::View& view) {
     if (view.is_catching_up) return false;
-    std::size_t lacking = 0;
-    for (const auto& wallet : list_missed_witnesses(view))
-        lacking += view.sites->find(wallet)->voters;
+    const auto lacking = count_lacking_voters(view);
     const auto all = view.tip->finality.voters.size();
     return (lacking > 0 && lacking <= all && !ledger::two_thirds(all - lacking, all)) ||
            (missing_votes(view) > 0 && engine::is_finality_late(*view.tip, *view.final));

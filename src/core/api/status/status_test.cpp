@@ -389,4 +389,32 @@ TEST(Status, warns_of_a_witness_after_two_minutes_and_gives_no_advice) {
     EXPECT_TRUE(advice(node.view, node.info).empty());
 }
 
+TEST(Status, counts_a_witness_that_cannot_vote_as_absent_also_after_a_restart) {
+    StatusSources node;
+    const base::WalletId own{node.net.key("alice").id().hash};
+    const base::WalletId witness{node.net.key("founder").id().hash};
+    engine::SiteReports reports{
+        .own = own,
+        .connections = {{witness, 4}},
+        .sites = {
+            {own, {.facts = engine::SiteFacts{}}},
+            {witness,
+             {.facts = engine::SiteFacts{.voting = engine::SiteVoting::waits}, .voters = 1}}}};
+    const auto start = [&] {
+        node.view.sites =
+            std::make_shared<engine::SiteTable>(reports, engine::SiteTable{}, node.view.now);
+    };
+    start();
+    EXPECT_EQ(*status_document(node.view, node.info).find("finality")->find("stalled"),
+              base::Json{true})
+        << "the banner comes with the table";
+    EXPECT_TRUE(list_warnings(node.view, node.info).empty());
+    reports.absences[witness] = node.view.now;
+    node.view.now.seconds += 120;
+    start();
+    EXPECT_TRUE(list_warnings(node.view, node.info)
+                    .at(0)
+                    .contains("unable to vote for more than two minutes: founder."));
+}
+
 }  // namespace api

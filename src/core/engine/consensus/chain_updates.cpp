@@ -187,7 +187,7 @@ void ChainUpdates::tip_changed(const chain::ValidBlockPtr& old_tip, const Source
     // Peers compare their clocks with announced blocks, so a node that is catching up announces
     // only the last one.
     if (!is_reading_file_ && source.announce) announce_tip(*old_tip, source.peer);
-    transactions_.add_early_transactions_after_block();
+    transactions_.continue_after_block();
 }
 
 void ChainUpdates::announce_tip(const chain::ValidBlock& old_tip,

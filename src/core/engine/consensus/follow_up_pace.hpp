@@ -19,26 +19,19 @@ class FollowUpPace {
     /// A large block shows that more transactions are coming, as in an import.  Without a pause,
     /// the blocks with only votes between its batches would use up the burst.
     static constexpr std::size_t kLargeBlockBytes = 128 << 10;
-    static constexpr std::int64_t kPauseAfterLargeBlockMs = 100;
 
-    /// The time from one block to the next under steady load.  A transaction waits for up to two
-    /// checkpoints, so it is final after about a second.
-    static std::int64_t interval_ms(const ledger::Params& params) {
-        return std::max(800 / (params.checkpoint_interval + 1),
-                        1'000 / chain::kBlocksPerSecondMax + 1);
-    }
+    /// The time from one block to the next under steady load: the least that the rules allow.
+    static constexpr std::int64_t kIntervalMs = (1'000 / chain::kBlocksPerSecondMax) + 1;
 
     /// Returns the earliest time for the next block.
-    [[nodiscard]] std::int64_t due_ms(std::int64_t interval_ms) const {
-        return std::max(paid_until_ms_ - ((kBurstBlocks - 1) * interval_ms), paused_until_ms_);
+    [[nodiscard]] std::int64_t due_ms() const {
+        return std::max(paid_until_ms_ - ((kBurstBlocks - 1) * kIntervalMs), paused_until_ms_);
     }
-    void add_block(std::span<const std::string> entries, std::int64_t interval_ms,
-                   std::int64_t now_ms) {
+    void add_block(std::span<const std::string> entries, std::int64_t now_ms) {
         std::size_t bytes = 0;
         for (const auto& entry : entries) bytes += entry.size();
-        if (bytes >= kLargeBlockBytes)
-            paused_until_ms_ = now_ms + std::min(interval_ms, kPauseAfterLargeBlockMs);
-        paid_until_ms_ = std::max(paid_until_ms_, now_ms) + interval_ms;
+        if (bytes >= kLargeBlockBytes) paused_until_ms_ = now_ms + kIntervalMs;
+        paid_until_ms_ = std::max(paid_until_ms_, now_ms) + kIntervalMs;
     }
 
   private:

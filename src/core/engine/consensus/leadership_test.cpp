@@ -52,7 +52,7 @@ class Leaders : public testing::Test {
         return has_voted;
     }
     /// Gives alice's node many valid transactions of the founder, and returns them.  The last one
-    /// that it gets is of alice, and its contract refuses it.
+    /// that it gets is of alice, and breaks a rule.
     std::vector<std::string> load_follower() {
         const auto sign = [this](const char* who, std::int64_t number, const char* action) {
             const auto call = base::Json::object({{"action", action}, {"text", "x"}});
@@ -64,7 +64,7 @@ class Leaders : public testing::Test {
             valid.push_back(sign("founder", 5 + std::ssize(valid), "note"));
         nodes.connect_peer(kAlice, {99}, weak_hello(net));
         nodes.receive(kAlice, {99}, wire::Entries{valid});
-        nodes.receive(kAlice, {99}, wire::Entries{{sign("alice", 1, "deny")}});
+        nodes.receive(kAlice, {99}, wire::Entries{{sign("alice", 1, "unknown")}});
         EXPECT_EQ(nodes.view(kAlice).pending_count, valid.size() + 1);
         return valid;
     }
@@ -158,9 +158,6 @@ TEST_F(Leaders, the_leader_slows_down_after_a_burst) {
     }
     EXPECT_EQ(view().tip->height().value, before + FollowUpPace::kBurstBlocks);
     EXPECT_EQ(view().pending_count, 4U);
-    wait(1);
-    while (nodes.node(kFounder).draft) nodes.mine_block(kFounder);
-    EXPECT_EQ(view().tip->height().value, before + FollowUpPace::kBurstBlocks + 2);
     wait(1);
     while (nodes.node(kFounder).draft) nodes.mine_block(kFounder);
     EXPECT_TRUE(is_all_final());

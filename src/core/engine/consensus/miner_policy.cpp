@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "engine/consensus/follow_up_pace.hpp"
+#include "base/waits.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/members.hpp"
 #include "ledger/protocol_version.hpp"
@@ -94,7 +94,7 @@ bool MinerPolicy::is_full_block_due(const chain::ValidBlock& tip, const Situatio
     if (situation.has_peers && turns_.must_wait(now)) return false;
     // Nobody waits for empty blocks.  Without the pause, all miners of a network with a low
     // difficulty would find one at the same moment, each its own.
-    return situation.pending_gas > 0 || now.seconds >= tip_changed_at_.seconds + kEmptySeconds;
+    return situation.pending_gas > 0 || base::seconds_since(tip_changed_at_, now) >= kEmptySeconds;
 }
 
 bool MinerPolicy::wants_block(const chain::ValidBlock& tip, const Situation& situation,
@@ -127,11 +127,11 @@ MinerPolicy::Decision MinerPolicy::decide(const chain::ValidBlock& tip, const Si
     const auto& params = tip.params();
     const bool leads = situation.role == Role::leads;
     const bool new_tip = searching_on_ != tip.id() || leads != drafted_follow_up_;
-    const bool is_old = now.seconds >= drafted_at_.seconds + params.interval_seconds;
+    const bool is_old = base::seconds_since(drafted_at_, now) >= params.interval_seconds;
     // A second draft of a follow-up block could become a second block with the same parent.
     if (!new_tip && !is_old && (leads || drafted_ == situation.revision)) return {};
     return RequestDraft{new_tip, std::min(situation.pending_gas, params.block_gas_max),
-                        params.interval_seconds, leads ? FollowUpPace::interval_ms(params) : 0};
+                        params.interval_seconds, leads};
 }
 
 chain::Draft MinerPolicy::draft(const chain::ValidBlockPtr& tip,

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/waits.hpp"
 #include "engine/consensus/clock_guard.hpp"
 
 namespace engine {
@@ -68,7 +69,9 @@ void Voter::continue_after(const VoteMemory& found) {
 
 std::optional<SignVote> Voter::next_vote(const chain::Chain& chain, bool is_catching_up,
                                          ledger::ValidationCache& cache) {
-    if (is_catching_up || now_ < votes_from_) return std::nullopt;
+    const auto settle_seconds = kSettleIntervals * chain.tip()->params().interval_seconds;
+    if (is_catching_up || base::is_waiting_until(votes_from_, settle_seconds, now_))
+        return std::nullopt;
     const auto& target = newest_checkpoint(chain);
     const auto& final = *chain.final();
     if (target.height() <= final.height()) return std::nullopt;

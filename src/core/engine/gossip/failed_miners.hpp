@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 
+#include "base/waits.hpp"
 #include "ledger/state.hpp"
 
 namespace engine {
@@ -28,7 +29,7 @@ class FailedMiners {
     }
     void expire(base::Time now) {
         std::erase_if(since_, [&](const auto& miner) {
-            return now.seconds > miner.second.seconds + kKeepSeconds;
+            return base::seconds_since(miner.second, now) > kKeepSeconds;
         });
     }
 

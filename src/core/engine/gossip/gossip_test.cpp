@@ -104,15 +104,16 @@ TEST_F(Gossip, keeps_a_transaction_until_a_peer_or_a_block_brings_the_one_before
     EXPECT_EQ(nodes.view(node).pending_count, 1U);
 }
 
-TEST_F(Gossip, does_not_keep_the_transactions_after_one_that_a_contract_has_refused) {
+TEST_F(Gossip, takes_the_transactions_after_a_failing_one_only_when_a_block_has_that) {
     const auto deny = base::Json::object({{"action", "deny"}, {"text", "no"}});
-    receive(wire::Entries{{tx(2), net.tx("bob", 1, {deny})}});
-    receive_whole(net.block_on(net.chain->tip(), {}));
+    const auto failing = net.tx("bob", 1, {deny});
+    receive(wire::Entries{{tx(2), failing}});
     receive(wire::Entries{{tx(2)}});
-    receive(wire::Entries{{tx(1)}});
     EXPECT_EQ(nodes.view(node).pending_count, 1U);
+    receive_whole(net.block_on(net.chain->tip(), {failing}));
+    EXPECT_EQ(nodes.view(node).pending_count, 0U);
     receive(wire::Entries{{tx(3), tx(2)}});
-    EXPECT_EQ(nodes.view(node).pending_count, 3U);
+    EXPECT_EQ(nodes.view(node).pending_count, 2U);
 }
 
 TEST(EarlyTransactions, keeps_the_lowest_seq_of_a_wallet_whose_share_is_full) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "engine/gossip/relay.hpp"
+#include "base/waits.hpp"
 
 #include <utility>
 
@@ -102,7 +103,8 @@ std::int64_t Relay::bytes() const {
 
 bool Relay::is_late(wire::PeerId peer, base::Time now) const {
     const auto block = announced_.find(peer);
-    return block != announced_.end() && now.seconds > block->second.since.seconds + kEntriesSeconds;
+    return block != announced_.end() &&
+           base::seconds_since(block->second.since, now) > kEntriesSeconds;
 }
 
 }  // namespace engine

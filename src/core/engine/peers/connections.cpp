@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/waits.hpp"
 #include "chain/genesis.hpp"
 #include "engine/peers/gate.hpp"
 #include "ledger/protocol_version.hpp"
@@ -261,7 +262,7 @@ void Connections::describe(View& view) {
     base::Height of_members;
     base::Height of_strangers;
     std::erase_if(departures_, [this](const auto& one) {
-        return now_.seconds - one.second.seconds > kDepartureSeconds;
+        return base::seconds_since(one.second, now_) > kDepartureSeconds;
     });
     view.departures = departures_;
     for (const auto peer : peers_.ready()) {

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "base/id.hpp"
+#include "base/waits.hpp"
 
 namespace engine {
 
@@ -19,7 +20,7 @@ class NewerChains {
 
     void add(const base::WalletId& member, base::Height height, base::Time now) {
         std::erase_if(claims_, [&](const auto& claim) {
-            return now.seconds >= claim.second.time.seconds + kIntervalSeconds;
+            return base::seconds_since(claim.second.time, now) >= kIntervalSeconds;
         });
         claims_.try_emplace(member, Claim{height, now});
     }

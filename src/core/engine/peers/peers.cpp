@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "engine/peers/peers.hpp"
+#include "base/waits.hpp"
 
 #include <set>
 #include <utility>
@@ -72,17 +73,17 @@ std::int64_t Peers::offered_segment(wire::PeerId peer) const {
 }
 
 bool Peers::needs_new_hello(wire::PeerId peer, base::Time now) const {
-    return now.seconds >= peers_.at(peer).last_hello_sent.seconds + kHelloIntervalSeconds;
+    return base::seconds_since(peers_.at(peer).last_hello_sent, now) >= kHelloIntervalSeconds;
 }
 
 bool Peers::is_silent(wire::PeerId peer, base::Time now) const {
     const auto& it = peers_.at(peer);
-    return !it.hello && now.seconds > it.since.seconds + kHelloSeconds;
+    return !it.hello && base::seconds_since(it.since, now) > kHelloSeconds;
 }
 
 bool Peers::take_list_turn(wire::PeerId peer, base::Time now) {
     auto& listed = peers_.at(peer).listed;
-    if (now.seconds < listed.seconds + kListSeconds) return false;
+    if (base::seconds_since(listed, now) < kListSeconds) return false;
     listed = now;
     return true;
 }

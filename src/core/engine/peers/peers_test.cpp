@@ -18,6 +18,16 @@ TEST(Peers, a_peer_is_silent_until_it_sends_hello) {
     EXPECT_EQ(peers.ready(), std::vector{peer});
 }
 
+TEST(Peers, no_wait_is_prolonged_when_the_clock_is_set_back) {
+    const base::Time ahead{100'000};
+    const base::Time corrected{ahead.seconds - 7'200};
+    Peers peers;
+    peers.add({1}, ahead);
+    ASSERT_TRUE(peers.take_list_turn({1}, ahead));
+    EXPECT_TRUE(peers.is_silent({1}, corrected));
+    EXPECT_TRUE(peers.take_list_turn({1}, corrected));
+}
+
 TEST(Peers, a_valid_block_clears_the_faults) {
     Peers peers;
     const wire::PeerId peer{1};

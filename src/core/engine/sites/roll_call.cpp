@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/loose_json.hpp"
+#include "engine/consensus/clock_guard.hpp"
 #include "ledger/members.hpp"
 #include "ledger/protocol_version.hpp"
 #include "ledger/witnesses.hpp"
@@ -78,6 +79,10 @@ void RollCall::on(const NoteSigned& event) {
 
 void RollCall::add_note(const base::WalletId& wallet, SiteNote note,
                         std::optional<wire::PeerId> from) {
+    // The counter is at least the time of signing.  A node that has just started would otherwise
+    // believe each of the old notes that a neighbour has kept.
+    const bool is_old = note.counter + kJumpSecondsMax < now_.seconds;
+    note_ends_[wallet] = seconds_ + (is_old ? 0 : kNoteLifeSeconds);
     notes_.insert_or_assign(wallet, std::move(note));
     fresh_[wallet] = from;
 }
@@ -122,6 +127,7 @@ void RollCall::read_ledger() {
             sites.try_emplace(id);
     // A replaced key may have been stolen, and may have signed the highest counter.
     std::erase_if(notes_, [&](const auto& one) { return !find_owner(one.second.jws.kid); });
+    std::erase_if(note_ends_, [&](const auto& one) { return !notes_.contains(one.first); });
 }
 
 /// If a wallet has several nodes, the oldest program counts.
@@ -140,13 +146,22 @@ std::map<base::WalletId, std::int64_t> RollCall::list_connections() const {
 void RollCall::update_table(const SiteFacts& facts) {
     auto reports = ledger_;
     reports.connections = facts.connections;
-    for (const auto& [wallet, note] : notes_)
-        if (reports.sites.size() < kSitesMax || reports.sites.contains(wallet))
-            reports.sites[wallet].facts = note.facts;
+    for (const auto& [wallet, note] : notes_) {
+        if (reports.sites.size() >= kSitesMax && !reports.sites.contains(wallet)) continue;
+        auto& noted = reports.sites[wallet].facts.emplace(note.facts);
+        if (seconds_ >= note_ends_.at(wallet)) noted.connections.clear();
+    }
+    if (identity_) reports.absences = identity_->absences;
     if (reports.own) reports.sites.at(*reports.own).facts = facts;
     if (reports == reports_) return;
     reports_ = std::move(reports);
     table_ = std::make_shared<SiteTable>(reports_, *table_, now_);
+    // A site without a note is taken to vote, which must not end the absence of one that cannot.
+    if (identity_)
+        std::erase_if(identity_->absences, [this](const auto& one) {
+            const auto* site = table_->find(one.first);
+            return site != nullptr && site->facts && site->is_at_work();
+        });
 }
 
 void RollCall::request_note(SiteFacts facts) {
@@ -158,7 +173,8 @@ void RollCall::request_note(SiteFacts facts) {
             next = drops_roles || !ledger_.sites.contains(next->first)
                        ? facts.connections.erase(next)
                        : std::next(next);
-    if (facts == noted_ || counter_ >= base::kJsonIntegerMax) return;
+    const bool is_current = seconds_ < note_due_ - kNoteSeconds + kNoteRenewalSeconds;
+    if ((facts == noted_ && is_current) || counter_ >= base::kJsonIntegerMax) return;
     note_due_ = seconds_ + kNoteSeconds;
     // With the time as its floor, a node needs no file to continue above its earlier notes.
     counter_ = std::max(counter_ + 1, now_.seconds);

@@ -17,7 +17,10 @@ namespace engine {
 
 /// The name of the service that carries SiteMessage and SendSiteMessage.
 inline constexpr const char* kSitesService = "sites";
-inline constexpr std::int64_t kNoteSeconds = 10;      // at least, between two notes of this node
+inline constexpr std::int64_t kNoteSeconds = 10;         // at least, between two notes of this node
+inline constexpr std::int64_t kNoteRenewalSeconds = 60;  // at most
+/// The connections in a note count for this long after its arrival.
+inline constexpr std::int64_t kNoteLifeSeconds = 150;
 inline constexpr std::int64_t kCountersSeconds = 30;  // between two lists of counters for a peer
 
 /// With this, a node signs and forwards notes.
@@ -27,11 +30,13 @@ struct SiteIdentity {
     // These two are as in SiteFacts.
     std::string address = {};
     std::string origin = {};
+    std::map<base::WalletId, base::Time> absences = {};  // see SiteReports
 };
 
 /// Exchanges signed notes with the members, and keeps the SiteTable.
 ///
-/// A node signs a note when its facts change.  Peers tell each other which counters they have, and
+/// A node signs a note when its facts change, and renews it.  Otherwise one neighbour could keep a
+/// node present that has stopped.  Peers tell each other which counters they have, and
 /// send only higher ones, so a lost message is repeated.  The class sends notes once per second,
 /// and takes one of each wallet in that time, so a member that signs without end costs others
 /// little.
@@ -77,6 +82,7 @@ class RollCall : public Handler {
     std::optional<base::BlockId> read_at_;  // the tip from which `ledger_` is
     SiteReports ledger_;                    // without notes and connections
     std::map<base::WalletId, SiteNote> notes_;
+    std::map<base::WalletId, std::int64_t> note_ends_;  // the second in which each expires
     /// The notes of this second, with the peer that has sent each.
     std::map<base::WalletId, std::optional<wire::PeerId>> fresh_;
 

@@ -74,15 +74,36 @@ struct RollCallTest : testing::Test {
 
 }  // namespace
 
-TEST_F(RollCallTest, signs_only_after_a_change_and_at_most_every_ten_seconds) {
+TEST_F(RollCallTest, signs_after_a_change_and_once_a_minute_but_at_most_every_ten_seconds) {
     ASSERT_EQ(own_notes.size(), 1U);
     connect(kOther, "bob");
     tick(kNoteSeconds - 1);
     EXPECT_EQ(own_notes.size(), 1U);
-    tick(100);
+    tick(kNoteRenewalSeconds);
     ASSERT_EQ(own_notes.size(), 2U);
     EXPECT_EQ(own_notes.back().facts.connections.size(), 2U);
     EXPECT_EQ(sent[kAlice].back(), own_notes.back().jws.token);
+    tick(kNoteRenewalSeconds);
+    EXPECT_EQ(own_notes.size(), 3U);
+}
+
+TEST_F(RollCallTest, a_neighbour_cannot_keep_a_stopped_node_present) {
+    const auto send_note = [&](const std::string& who, const std::string& neighbour,
+                               std::int64_t age) {
+        const SiteFacts facts{.release = "1.8.0", .connections = {{id(neighbour), 4}}};
+        receive(jose::sign_token(net.signer(who), jose::Typ::link,
+                                 write_site_payload(net.network(), now.seconds - age, facts)));
+    };
+    const auto is_bob_present = [&] {
+        send_note("alice", "bob", 0);
+        return view->sites->find(id("bob"))->is_present();
+    };
+    send_note("bob", "alice", 3'600);
+    EXPECT_FALSE(is_bob_present()) << "an old note does not count after a start either";
+    send_note("bob", "alice", 0);
+    EXPECT_TRUE(is_bob_present());
+    tick(kNoteLifeSeconds);
+    EXPECT_FALSE(is_bob_present());
 }
 
 TEST_F(RollCallTest, a_witness_whose_last_vote_is_above_the_chain_reports_that_it_waits) {

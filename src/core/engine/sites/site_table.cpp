@@ -96,8 +96,10 @@ SiteTable::SiteTable(const SiteReports& reports, const SiteTable& before, base::
     for (auto& [wallet, site] : sites_) {
         if (!site.is_present() && !is_complete_) site.presence = Presence::unknown;
         const auto* earlier = before.find(wallet);
-        const bool is_same = earlier != nullptr && earlier->is_present() == site.is_present();
-        site.since = is_same ? earlier->since : now;
+        const bool is_same = earlier != nullptr && earlier->is_at_work() == site.is_at_work();
+        const auto absence = reports.absences.find(wallet);
+        const bool stays_absent = absence != reports.absences.end() && !site.is_at_work();
+        site.since = std::min(now, stays_absent ? absence->second : is_same ? earlier->since : now);
         if (site.facts && !site.protocol_version)
             site.protocol_version = site.facts->protocol_version;
         if (!site.protocol_version && earlier != nullptr)

@@ -32,7 +32,7 @@ struct Site {
 
     // What `SiteTable` concludes.
     Presence presence = Presence::absent;
-    base::Time since = {};  // when it became present or ceased to be, or when this node started
+    base::Time since = {};  // when `is_at_work` has changed, or when this node started
     std::set<base::WalletId> neighbours = {};  // the present sites to which it is connected
     /// The highest that its program implements, as it or a neighbour says.
     std::optional<std::int64_t> protocol_version = {};
@@ -41,6 +41,8 @@ struct Site {
     // A site without a note is taken to do what its roles say.
     [[nodiscard]] bool would_mine() const { return !facts || facts->mines; }
     [[nodiscard]] bool would_vote() const { return !facts || facts->voting == SiteVoting::yes; }
+    /// A witness that cannot vote, as with a full disk, helps no more than an absent one.
+    [[nodiscard]] bool is_at_work() const { return is_present() && (voters == 0 || would_vote()); }
     bool operator==(const Site&) const = default;
 };
 
@@ -50,6 +52,8 @@ struct SiteReports {
     std::map<base::WalletId, std::int64_t> connections = {};  // of this node, as in SiteFacts
     std::map<base::WalletId, Site> sites = {};                // those that are known to have a node
     std::size_t voters = 0;                                   // of the network
+    /// `Site::since` of the sites that were not at work when this node stopped.
+    std::map<base::WalletId, base::Time> absences = {};
     bool operator==(const SiteReports&) const = default;
 };
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "engine/sync/file_download.hpp"
+#include "base/waits.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -27,7 +28,7 @@ void FileDownload::extend_deadlines(base::Time now) {
 }
 
 bool FileDownload::is_stuck(base::Time now) const {
-    return now.seconds > progress_at_.seconds + (bytes_ < 0 ? kMetadataSeconds : kStallSeconds);
+    return base::seconds_since(progress_at_, now) > (bytes_ < 0 ? kMetadataSeconds : kStallSeconds);
 }
 
 bool FileDownload::is_worth_waiting(base::Height own_height, base::Height peer_height,
@@ -35,7 +36,7 @@ bool FileDownload::is_worth_waiting(base::Height own_height, base::Height peer_h
     const bool is_near = peer_height.value <= own_height.value + kNearBlocks;
     const auto seconds =
         is_near ? kMetadataSeconds : kFileWaitSeconds + bytes_ / kFileBytesPerSecond;
-    return now.seconds <= started_.seconds + seconds;
+    return base::seconds_since(started_, now) <= seconds;
 }
 
 }  // namespace engine

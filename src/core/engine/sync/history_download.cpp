@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/waits.hpp"
 #include "engine/peers/history_answers.hpp"
 #include "ledger/limits.hpp"
 
@@ -30,8 +31,9 @@ void HistoryDownload::remove_peer(wire::PeerId peer) {
 }
 
 bool HistoryDownload::begin_turn(base::Time now) {
-    const auto ready =
-        std::ranges::find_if(peers_, [&](const Peer& peer) { return peer.retry_at <= now; });
+    const auto ready = std::ranges::find_if(peers_, [&](const Peer& peer) {
+        return !base::is_waiting_until(peer.retry_at, kRetrySeconds, now);
+    });
     if (ready == peers_.end()) return has_source_ = false;
     std::rotate(peers_.begin(), ready, ready + 1);
     turn_ = Turn{};
@@ -54,7 +56,7 @@ void HistoryDownload::fail_turn(base::Time now) {
 
 bool HistoryDownload::is_late(base::Time now) const {
     if (!turn_ || !turn_->asked_at) return false;
-    const auto seconds = now.seconds - turn_->asked_at->seconds;
+    const auto seconds = base::seconds_since(*turn_->asked_at, now);
     if (!is_fetching()) return seconds > kLateSeconds + turn_->arrived_bytes / kLateBytes;
     return turn_->file->is_stuck(now) ||
            seconds > kFileWaitSeconds + turn_->arrived_bytes / kFileBytesPerSecond;

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "base/waits.hpp"
 #include "engine/consensus/known_blocks.hpp"
 #include "engine/peers/gate.hpp"
 #include "ledger/limits.hpp"
@@ -262,7 +263,8 @@ Sync::Step Sync::next_step(wire::PeerId peer, const wire::Hello& hello, const ch
 bool Sync::begin_search(const Turn& turn) {
     const auto& [peer, download, hello, chain, now] = turn;
     const bool has_forked = std::exchange(download.reasons.fork, false);
-    if (download.search || now < download.next_search) return false;
+    if (download.search || base::is_waiting_until(download.next_search, kForkSearchSeconds, now))
+        return false;
     const bool has_head = is_known(chain, hello.head, hello.height);
     // Otherwise the ordinary download shows where the chains part.
     if (!has_forked && !has_head && !download.conflict && may_be_better(hello, chain)) return false;
@@ -405,7 +407,8 @@ void Sync::tip_advanced(wire::PeerId peer, base::Time now) {
 }
 
 bool Sync::is_catching_up(base::Time now) const {
-    if (!last_advance_ || now.seconds >= last_advance_->at.seconds + kCatchUpSeconds) return false;
+    if (!last_advance_ || base::seconds_since(last_advance_->at, now) >= kCatchUpSeconds)
+        return false;
     // A file that has not arrived proves nothing: its peer may send it slowly on purpose.
     if (file_ && file_->is_being_read() && file_->from() == last_advance_->peer) return true;
     const auto sender = downloads_.find(last_advance_->peer);
@@ -429,7 +432,7 @@ bool Sync::is_last(const base::BlockId& id) const {
 
 bool Sync::is_late(wire::PeerId peer, base::Time now) const {
     const auto& open = downloads_.at(peer).open;
-    return open && now.seconds > open->progress_at.seconds + kAnswerSeconds;
+    return open && base::seconds_since(open->progress_at, now) > kAnswerSeconds;
 }
 
 std::int64_t Sync::bytes() const {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "engine/transactions/early_transactions.hpp"
+#include "base/waits.hpp"
 
 #include <utility>
 
@@ -47,7 +48,7 @@ std::optional<EarlyTransactions::Transaction> EarlyTransactions::take(const base
 
 void EarlyTransactions::expire(base::Time now) {
     for (const auto& wallet : wallets())
-        if (now.seconds > queues_.at(wallet).since.seconds + kKeepSeconds)
+        if (base::seconds_since(queues_.at(wallet).since, now) > kKeepSeconds)
             bytes_ -= queues_.extract(wallet).mapped().bytes;
 }
 

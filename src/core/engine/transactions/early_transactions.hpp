@@ -32,8 +32,8 @@ class EarlyTransactions {
     /// share loses the highest `seq`.
     void add(const base::WalletId& wallet, std::int64_t seq, Transaction transaction,
              base::Time now);
-    /// The transaction with this `seq` has failed.  Its client signs the later ones again, so the
-    /// old ones must not follow the replacement.  Drops them, and keeps none until `seq` is used.
+    /// The transaction with this `seq` has failed, so the node of its client decides about the
+    /// later ones.  Drops them, and keeps none until `seq` is used.
     void drop_after(const base::WalletId& wallet, std::int64_t seq, base::Time now);
     /// Removes and returns the transaction with this `seq`.  Drops those with lower ones.
     std::optional<Transaction> take(const base::WalletId& wallet, std::int64_t seq, base::Time now);

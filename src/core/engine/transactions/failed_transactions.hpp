@@ -9,7 +9,7 @@
 namespace engine {
 
 /// Limits the time that a node spends on transactions that fail or do not fit into the pool.  They
-/// never get into a block, so they cost their sender nothing.
+/// cost their sender nothing.
 ///
 /// - Each wallet has an allowance of gas for them.  Connections have none: an attacker can open new
 ///   ones, and an honest peer may forward a transaction that fails only here.

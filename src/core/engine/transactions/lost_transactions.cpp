@@ -14,14 +14,35 @@ std::string describe(const RemovalReason& why) {
         return std::string{rule.text} + " (rule " + std::string{rule.number} + ' ' +
                std::string{rule.name} + ')';
     }
+    if (std::holds_alternative<DependsOnChange>(why))
+        return "it may depend on an earlier one whose outcome has changed";
     // The message of a contract can quote a record, so it does not belong in the log.
     return "refused by the contract; `jotchain tx` shows the reason";
 }
 
-}  // namespace
-
 base::Hash hash_of_actions(const ledger::Transaction& tx) {
     return base::sha256(base::write_json(base::Json::Array(tx.actions)));
+}
+
+}  // namespace
+
+bool LostTransaction::is_lost(const chain::ValidBlock& final) const {
+    return final.header().iat > exp || ledger::last_seq(final.state, wallet).seq >= seq;
+}
+
+base::Hash LostTransactions::hash_plain_actions(
+    const ledger::Transaction& tx, const std::vector<contract::Disclosure>& given) const {
+    const auto open = [&](const std::string& digest) -> std::optional<base::Json> {
+        if (const auto found = std::ranges::find(given, digest, &contract::Disclosure::digest);
+            found != given.end())
+            return found->value;
+        const auto text =
+            read_disclosure_ ? read_disclosure_(ledger::value_id(tx.id, digest)) : std::nullopt;
+        if (!text) return std::nullopt;
+        const auto disclosure = contract::parse_disclosure(*text);
+        return disclosure ? std::optional{disclosure->value} : std::nullopt;
+    };
+    return base::sha256(base::write_json(contract::reveal(base::Json{tx.actions}, open)));
 }
 
 void LostTransactions::replace(LostList list) {
@@ -43,7 +64,9 @@ void LostTransactions::replace(LostList list) {
     }
     for (const auto& lost : list) {
         ids_.insert(lost->id);
-        if (!lost->sent_again) unsent_actions_.emplace(lost->wallet, lost->actions);
+        if (lost->sent_again) continue;
+        unsent_actions_.emplace(lost->wallet, lost->actions);
+        unsent_actions_.emplace(lost->wallet, lost->plain_actions);
     }
     list_ = std::make_shared<const LostList>(std::move(list));
 }
@@ -92,9 +115,11 @@ std::vector<std::string> LostTransactions::add_removed(std::vector<RemovedTransa
                              .why = std::move(why),
                              .height = height,
                              .since = since,
-                             .sent_again = std::nullopt};
+                             .sent_again = std::nullopt,
+                             .exp = tx->exp,
+                             .plain_actions = hash_plain_actions(*tx)};
         lines.push_back(
-            "transaction " + tx->id.hex() + " is lost" +
+            "transaction " + tx->id.hex() + " was dropped" +
             (lost.height ? "; it was in block " + std::to_string(lost.height->value) : "") + ": " +
             describe(lost.why));
         append(std::move(lost), list);
@@ -117,18 +142,22 @@ void LostTransactions::chain_changed(const chain::ValidBlock& common, const chai
         }
 }
 
-void LostTransactions::transaction_seen(const ledger::Transaction& tx,
-                                        const base::WalletId& wallet) {
+void LostTransactions::transaction_seen(const ledger::Transaction& tx, const base::WalletId& wallet,
+                                        const std::vector<contract::Disclosure>& given) {
     if (!has_wallet(wallet)) return;
     const auto actions = hash_of_actions(tx);
-    if (!ids_.contains(tx.id) && !unsent_actions_.contains({wallet, actions})) return;
+    const auto plain_actions = hash_plain_actions(tx, given);
+    if (!ids_.contains(tx.id) && !unsent_actions_.contains({wallet, actions}) &&
+        !unsent_actions_.contains({wallet, plain_actions}))
+        return;
     LostList list = *list_;
     if (std::erase_if(list, [&](const auto& lost) { return lost->id == tx.id; }) > 0)
         return replace(std::move(list));
     if (std::ranges::any_of(list, [&](const auto& lost) { return lost->sent_again == tx.id; }))
         return;
     const auto same = std::ranges::find_if(list, [&](const auto& lost) {
-        return lost->wallet == wallet && lost->actions == actions && !lost->sent_again;
+        return lost->wallet == wallet && !lost->sent_again &&
+               (lost->actions == actions || lost->plain_actions == plain_actions);
     });
     if (same == list.end()) return;
     auto changed = **same;

@@ -120,7 +120,7 @@ TEST(Engine, shows_transactions_that_a_reorganisation_has_made_invalid) {
     for (const auto& block : branches.second)
         lost_lines +=
             count_log_lines(nodes.receive(node, {1}, wire::Head{block.token.jws.token, {}}),
-                            "is lost; it was in block 3");
+                            "was dropped; it was in block 3");
     EXPECT_EQ(nodes.view(node).tip->id(), branches.second[1].token.id);
     const auto* expired = find(nodes.view(node), branches.expired);
     const auto* dependent = find(nodes.view(node), branches.dependent);
@@ -148,7 +148,7 @@ TEST(Engine, finds_lost_transactions_again_after_a_restart) {
     const auto node = nodes.add_node();
     nodes.handle(node, BlockRestored{branches.first});
     for (const auto& block : branches.second)
-        EXPECT_EQ(count_log_lines(nodes.handle(node, BlockRestored{block}), "lost"), 0)
+        EXPECT_EQ(count_log_lines(nodes.handle(node, BlockRestored{block}), "dropped"), 0)
             << "the log has these lines since the first time";
     const auto* found = find(nodes.view(node), branches.expired);
     ASSERT_NE(found, nullptr);

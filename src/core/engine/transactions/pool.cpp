@@ -78,24 +78,24 @@ std::optional<Pool::Oldest> Pool::oldest() const {
 
 Pool::Outcome Pool::add(std::string_view token, base::Time now, ledger::ValidationCache& cache,
                         const Condition& condition) {
-    return insert(token, {base::sha256(token)}, now, cache, true, condition);
+    return insert(token, {base::sha256(token)}, now, cache, Source::client, condition);
 }
 
 Pool::Outcome Pool::add_deferred(std::string_view token, const base::EntryId& id, base::Time now,
                                  ledger::ValidationCache& cache) {
     if (size() < kDeferFromSize || has_executed_deferred_ || find(id) != nullptr)
-        return insert(token, id, now, cache, true);
+        return add_from_peer(token, id, now, cache);
     const auto tx = ledger::verify_tx(token, id, tip_->state, cache);
     if (!tx) return tx.error();
     const auto sender = cache.wallets.find_by_key(tip_->state, (*tx)->jws.kid);
     if (sender == nullptr || !may_defer(**tx, *sender, now))
-        return insert(token, id, now, cache, true);
+        return add_from_peer(token, id, now, cache);
     const auto queue = wallets_.find(sender->id);
     const auto seq = 1 + (queue == wallets_.end() ? ledger::last_seq(tip_->state, sender->id).seq
                                                   : queue->second.rbegin()->first);
     if ((*tx)->seq > seq) return Refusal{Fault::seq_gap};
     if ((*tx)->seq < seq && tip_->find_entry(id) != nullptr) return Refusal{Fault::seq_used};
-    if ((*tx)->seq < seq) return insert(token, id, now, cache, true);
+    if ((*tx)->seq < seq) return add_from_peer(token, id, now, cache);
     allow_for((*tx)->iat, now);
     const auto account = account_of(*sender);
     PendingTransaction pending{.token = std::string{token},
@@ -105,9 +105,33 @@ Pool::Outcome Pool::add_deferred(std::string_view token, const base::EntryId& id
                                .gas = gas_of_token(token.size()),
                                .exp = (*tx)->exp,
                                .account = account};
-    append(std::move(pending), std::nullopt, now).is_deferred = true;
+    append(std::move(pending), now).is_deferred = true;
     deferred_bytes_[account] += token.size();
     return Admission{id, true};
+}
+
+std::optional<RemovalReason> Pool::restore(std::string_view token, base::Time now,
+                                           ledger::ValidationCache& cache) {
+    const base::EntryId id{base::sha256(token)};
+    if (find(id) != nullptr) return std::nullopt;
+    // This node no longer knows what a failing transaction had written.
+    if (const auto tx = ledger::verify_tx(token, id, tip_->state, cache))
+        if (const auto sender = cache.wallets.find_by_key(tip_->state, (*tx)->jws.kid);
+            sender && has_failure(sender->id))
+            return explain_dropped(token, now, cache);
+    const auto outcome = insert(token, id, now, cache, Source::earlier);
+    if (const auto* refusal = std::get_if<Refusal>(&outcome)) return *refusal;
+    return std::nullopt;
+}
+
+RemovalReason Pool::explain_dropped(std::string_view token, base::Time now,
+                                    ledger::ValidationCache& cache) {
+    const auto tx = ledger::verify_tx(token, tip_->state, cache);
+    if (!tx) return tx.error();
+    auto result = attempt(*tx, now, cache);
+    if (result.is_applied() || (!result.receipt && result.receipt.fault() == Fault::seq_gap))
+        return DependsOnChange{};
+    return result.receipt ? RemovalReason{std::move(*result.receipt)} : result.receipt.error();
 }
 
 bool Pool::may_defer(const ledger::Transaction& tx, const ledger::Wallet& sender, base::Time now) {
@@ -117,7 +141,8 @@ bool Pool::may_defer(const ledger::Transaction& tx, const ledger::Wallet& sender
     return !sender.revoked && !sender.roles.empty() && tx.network == tip_->network &&
            tx.iat <= latest_iat_allowed(*tip_, now) && tx.exp > time_needed(now) &&
            bytes <= kDeferredBytesMax && has_space(tx.bytes) &&
-           check_wallet_limit(sender.id).has_value() && failed_.may_execute(account, now);
+           check_wallet_limit(sender.id).has_value() && failed_.may_execute(account, now) &&
+           !has_failure(sender.id);
 }
 
 void Pool::end_deferral(Arrival& arrival) {
@@ -156,40 +181,59 @@ bool Pool::execute(Arrival& arrival, base::Time now, ledger::ValidationCache& ca
     const auto tx = ledger::verify_tx(pending.token, pending.id, tip_->state, cache);
     if (!tx) return false;
     auto result = attempt(*tx, now, cache);
-    if (!result.is_applied() ||
+    const auto& receipt = result.receipt;
+    if (!receipt || (!result.is_applied() && !arrival.is_failing) ||
+        (arrival.expected && arrival.expected->is_contradicted_by(*receipt)) ||
         account_of(*cache.wallets.find_by_key(tip_->state, (*tx)->jws.kid)) != pending.account)
         return false;
     end_deferral(arrival);
-    gas_ += result.receipt->gas - std::exchange(pending.gas, result.receipt->gas);
+    gas_ += receipt->gas - std::exchange(pending.gas, receipt->gas);
     pending.digests = {};
-    pending.digests.apply(pending.id, result.receipt->digests, now);
+    pending.digests.apply(pending.id, receipt->digests, now);
     arrival.transaction = pending_.put((*tx)->id.hash, std::move(pending));
-    arrival.execution = commit(**tx, std::move(result), cache);
+    commit(**tx, std::move(result), arrival, cache);
     return true;
 }
 
 Pool::Attempt Pool::attempt(const ledger::VerifiedTx& tx, base::Time now,
-                            ledger::ValidationCache& cache) {
+                            ledger::ValidationCache& cache,
+                            const std::optional<base::WalletId>& sender) {
     ReadRecorder recorder{state_.get()};
     ledger::Overlay changes{&recorder};
+    if (sender) ledger::put_last_seq(changes, *sender, {tx->seq - 1, tip_->height().value});
     ++executions_;
     allow_for(tx->iat, now);
     auto receipt = ledger::apply_tx(tx, next_block_context(now), changes, cache);
     return {std::move(receipt), recorder.take_reads(), std::move(changes).take_diff()};
 }
 
-std::optional<RecordedExecution> Pool::commit(const ledger::Transaction& tx, Attempt applied,
-                                              ledger::ValidationCache& cache) {
-    state_->apply(std::move(applied.writes));
+void Pool::commit(const ledger::Transaction& tx, Attempt result, Arrival& arrival,
+                  ledger::ValidationCache& cache) {
+    state_->apply(std::move(result.writes));
+    if (arrival.expected)
+        arrival.expected->follow(*result.receipt);
+    else
+        arrival.expected.emplace(result.receipt->changes);
+    set_failing(arrival, !result.is_applied());
     // A correction of many rows has a short token, but writes whole records.
     constexpr std::size_t kSpareBytes = 64 << 10;  // 16 MiB in all
-    return RecordedExecution::record(tx, std::move(applied.reads), std::move(*applied.receipt),
-                                     tip_->state, size() < kPoolWalletMax ? kSpareBytes : 0, cache);
+    arrival.execution = arrival.is_failing
+                            ? std::nullopt
+                            : RecordedExecution::record(
+                                  tx, std::move(result.reads), std::move(*result.receipt),
+                                  tip_->state, size() <= kPoolWalletMax ? kSpareBytes : 0, cache);
+}
+
+void Pool::set_failing(Arrival& arrival, bool is_failing) {
+    if (std::exchange(arrival.is_failing, is_failing) == is_failing) return;
+    const auto& wallet = arrival.transaction->wallet;
+    if ((failures_[wallet] += is_failing ? 1 : -1) == 0) failures_.erase(wallet);
 }
 
 Pool::Outcome Pool::insert(std::string_view token, const base::EntryId& id, base::Time now,
-                           ledger::ValidationCache& cache, bool is_charged,
-                           const Condition& condition) {
+                           ledger::ValidationCache& cache, Source source,
+                           const Condition& condition, const OnKept& on_kept) {
+    const bool is_charged = source != Source::earlier;
     if (condition) execute_deferred(id, now, cache);  // a client waits for it
     const bool is_pending = find(id) != nullptr;
     if (is_pending && !condition) return Admission{id, false};
@@ -205,6 +249,8 @@ Pool::Outcome Pool::insert(std::string_view token, const base::EntryId& id, base
     execute_wallet(sender->id, now, cache);
     if (!has_space(token.size())) execute_deferred(now, cache);
     if (const auto allowed = check_wallet_limit(sender->id); !allowed) return allowed.error();
+    if (source == Source::peer && has_failure(sender->id))
+        return Refusal{Fault::pool_wallet_full, "an earlier transaction of this wallet fails"};
     const auto account = account_of(*sender);
     if (is_charged && !failed_.may_execute(account, now))
         return Refusal{Fault::pool_wallet_full, kTooManyFailed};
@@ -232,10 +278,11 @@ Pool::Outcome Pool::insert(std::string_view token, const base::EntryId& id, base
                                     : 0);
         return receipt.error();
     }
-    if (receipt->status != contract::Status::applied) {
+    if (!result.is_applied() && source == Source::client) {
         charge_and_remember(receipt->gas);
         return *receipt;
     }
+    if (!result.is_applied() && is_charged) failed_.charge(account, receipt->gas, now);
     ledger::DigestIndex digests;
     digests.apply(id, receipt->digests, now);
     if (condition)
@@ -254,14 +301,14 @@ Pool::Outcome Pool::insert(std::string_view token, const base::EntryId& id, base
         return Refusal{Fault::pool_full};
     }
     if (is_limited) allowance_.spend(account, stored, now);
+    if (on_kept) on_kept(*receipt);
     PendingTransaction pending{std::string{token}, id, sender->id,         (*tx)->seq, receipt->gas,
                                (*tx)->exp,         0,  std::move(digests), account};
-    append(std::move(pending), commit(**tx, std::move(result), cache), now);
+    commit(**tx, std::move(result), append(std::move(pending), now), cache);
     return Admission{id, true};
 }
 
-Pool::Arrival& Pool::append(PendingTransaction transaction,
-                            std::optional<RecordedExecution> execution, base::Time now) {
+Pool::Arrival& Pool::append(PendingTransaction transaction, base::Time now) {
     const auto id = transaction.id;
     if (empty()) pending_since_ = now;
     if (empty() || transaction.exp < first_expiry_) first_expiry_ = transaction.exp;
@@ -271,7 +318,7 @@ Pool::Arrival& Pool::append(PendingTransaction transaction,
     gas_ += transaction.gas;
     transaction.arrival = next_arrival_;
     auto& arrival = arrivals_.try_emplace(arrivals_.end(), next_arrival_++)->second;
-    arrival = {pending_.put(id.hash, std::move(transaction)), std::move(execution), now};
+    arrival = {pending_.put(id.hash, std::move(transaction)), std::nullopt, now};
     by_id_.emplace(id, &arrival);
     return arrival;
 }
@@ -280,6 +327,7 @@ void Pool::erase(const base::EntryId& id) {
     auto& arrival = *by_id_.extract(id).mapped();
     const auto& transaction = *arrival.transaction;
     end_deferral(arrival);
+    set_failing(arrival, false);
     bytes_.remove(transaction.account, transaction.wallet, transaction.token.size());
     gas_ -= transaction.gas;
     pending_.erase(id.hash);
@@ -354,14 +402,23 @@ void Pool::clear() {
     wallets_.clear();
     bytes_.clear();
     deferred_bytes_.clear();
+    failures_.clear();
     gas_ = 0;
 }
 
 bool Pool::remove_mined() {
     for (auto next = wallets_.begin(); next != wallets_.end();) {
         auto& [wallet, queue] = *next;
-        while (!queue.empty() && tip_->find_entry(queue.begin()->second) != nullptr)
+        while (!queue.empty() && tip_->find_entry(queue.begin()->second) != nullptr) {
+            const auto& expected = by_id_.at(queue.begin()->second)->expected;
+            if (const auto* receipt = find_receipt(queue.begin()->second);
+                receipt != nullptr &&
+                (receipt->status != contract::Status::applied
+                     ? queue.size() > 1 || (expected && expected->was_in_block())
+                     : expected && expected->is_contradicted_by(*receipt)))
+                return false;
             erase(queue.extract(queue.begin()).mapped());
+        }
         if (queue.empty()) {
             next_seq_.erase(wallet.hash);
             next = wallets_.erase(next);
@@ -383,47 +440,125 @@ bool Pool::repeat_executed(base::Time now, ledger::ValidationCache& cache) {
     });
 }
 
-std::vector<RemovedTransaction> Pool::rebuild(const std::vector<std::string>& reverted,
+const ledger::Receipt* Pool::find_receipt(const base::EntryId& id) const {
+    const auto* position = tip_->find_entry(id);
+    const auto* block = position == nullptr ? nullptr : tip_->ancestor(position->height);
+    return block == nullptr ? nullptr
+                            : &block->receipts.at(static_cast<std::size_t>(position->index));
+}
+
+std::optional<RemovalReason> Pool::find_obstacle(const PendingTransaction& transaction,
+                                                 const MissingWrites& missing, base::Time now,
+                                                 ledger::ValidationCache& cache) {
+    const auto& sender = transaction.wallet;
+    const auto tx = ledger::verify_tx(transaction.token, transaction.id, tip_->state, cache);
+    if (!tx || (*tx)->seq <= ledger::last_seq(*state_, sender).seq) return std::nullopt;
+    auto result = attempt(*tx, now, cache, sender);
+    const auto is_mistaken = [&](const auto& record) {
+        return missing.is_mistaken(sender, record.first, *state_);
+    };
+    if (result.is_applied() && (std::ranges::any_of(result.reads, is_mistaken) ||
+                                std::ranges::any_of(result.writes, is_mistaken)))
+        return DependsOnChange{};
+    if (!missing.has_dropped(sender)) return std::nullopt;
+    if (!result.receipt) return result.receipt.error();
+    if (!result.is_applied()) return std::move(*result.receipt);
+    return Refusal{Fault::seq_gap, "an earlier transaction of this wallet was dropped"};
+}
+
+void Pool::take_back(Arrival old, Rebuild& progress, base::Time now,
+                     ledger::ValidationCache& cache) {
+    const auto& transaction = *old.transaction;
+    const auto& sender = transaction.wallet;
+    auto& missing = progress.missing;
+    if (tip_->find_entry(transaction.id) != nullptr) {
+        if (const auto* receipt = find_receipt(transaction.id)) {
+            missing.add_result(sender, old.expected, *receipt);
+            if (receipt->status != contract::Status::applied)
+                progress.refused_in_chain.insert(sender);
+        }
+        return;
+    }
+    if (!missing.concerns(sender) && has_space(transaction.token.size()) &&
+        check_wallet_limit(sender) && old.execution &&
+        old.execution->repeat(next_block_context(now), *state_, cache)) {
+        auto& arrival = append(transaction, now);
+        arrival.execution = std::move(old.execution);
+        arrival.expected = std::move(old.expected);
+        return;
+    }
+    const auto gas_before = failed_gas_;
+    auto why =
+        missing.concerns(sender) ? find_obstacle(transaction, missing, now, cache) : std::nullopt;
+    const auto compare = [&](const ledger::Receipt& receipt) {
+        missing.add_result(sender, old.expected, receipt);
+        if (old.expected) old.expected->follow(receipt);
+        if (old.is_deferred && receipt.status != contract::Status::applied)
+            failed_.charge(transaction.account, receipt.gas, now);
+    };
+    if (!why) {
+        auto outcome =
+            insert(transaction.token, transaction.id, now, cache, Source::earlier, {}, compare);
+        if (auto* refusal = std::get_if<Refusal>(&outcome)) why = std::move(*refusal);
+    }
+    if (!why) {
+        if (old.expected) by_id_.at(transaction.id)->expected = std::move(old.expected);
+        return;
+    }
+    missing.add_dropped(sender, old.expected);
+    progress.removed.push_back({transaction.token, std::move(*why)});
+    if (old.is_deferred)
+        failed_.charge(transaction.account,
+                       std::max(failed_gas_ - gas_before, gas_of_token(transaction.token.size())),
+                       now);
+}
+
+std::vector<RemovedTransaction> Pool::rebuild(const std::vector<RevertedTransaction>& reverted,
                                               base::Time now, ledger::ValidationCache& cache) {
     auto old_arrivals = std::exchange(arrivals_, {});
     clear();
-    std::vector<RemovedTransaction> removed;
-    // Returns the gas of a transaction that is not kept, and otherwise 0.
-    const auto add_again = [&](const std::string& token, const base::EntryId& id) -> std::int64_t {
-        const auto gas_before = failed_gas_;
-        auto outcome = insert(token, id, now, cache, false);
-        if (auto* refusal = std::get_if<Refusal>(&outcome))
-            removed.push_back({token, std::move(*refusal)});
-        else if (auto* receipt = std::get_if<ledger::Receipt>(&outcome))
-            removed.push_back({token, std::move(*receipt)});
-        else
-            return 0;
-        return std::max(failed_gas_ - gas_before, gas_of_token(token.size()));
-    };
-    for (const auto& token : reverted)
-        if (const base::EntryId id{base::sha256(token)}; tip_->find_entry(id) == nullptr)
-            add_again(token, id);
-    const auto block = next_block_context(now);
-    for (auto& [transaction, execution, since, was_deferred] : std::views::values(old_arrivals)) {
-        if (tip_->find_entry(transaction->id) != nullptr) continue;
-        const bool fits = has_space(transaction->token.size()) &&
-                          check_wallet_limit(transaction->wallet).has_value();
-        if (fits && execution && execution->repeat(block, *state_, cache))
-            append(*transaction, std::move(execution), now);
-        else if (const auto gas = add_again(transaction->token, transaction->id); was_deferred)
-            failed_.charge(transaction->account, gas, now);
+    Rebuild progress;
+    for (const auto& [token, receipt] : reverted)
+        take_back({.transaction = std::make_shared<const PendingTransaction>(PendingTransaction{
+                       .token = token, .id = receipt.id, .wallet = receipt.sender, .exp = {}}),
+                   .execution = std::nullopt,
+                   .since = now,
+                   .expected = ExpectedWrites{receipt.changes, true}},
+                  progress, now, cache);
+    for (auto& old : std::views::values(old_arrivals)) {
+        const auto transaction = old.transaction;
+        const auto since = old.since;
+        take_back(std::move(old), progress, now, cache);
         const auto* kept = find(transaction->id);
-        if (kept == nullptr) continue;
+        // The leader could not take a transaction before the failure that it follows.
+        if (kept == nullptr || progress.refused_in_chain.contains(kept->wallet)) continue;
         arrivals_.at(kept->arrival).since = since;
         // Reverted transactions come first, and must not hide how long the others have waited.
         auto& first = arrivals_.begin()->second;
         first.since = std::min(first.since, since);
     }
-    return removed;
+    for (const auto& [wallet, queue] : wallets_)
+        if (has_failure(wallet) || progress.refused_in_chain.contains(wallet))
+            held_up_[wallet] = queue.rbegin()->first;
+    return std::move(progress.removed);
+}
+
+std::vector<base::EntryId> Pool::list_held_up() {
+    std::erase_if(held_up_, [this](const auto& one) {
+        const auto queue = wallets_.find(one.first);
+        return queue == wallets_.end() || queue->second.begin()->first > one.second;
+    });
+    std::vector<base::EntryId> ids;
+    for (const auto& wallet : std::views::keys(held_up_))
+        for (const auto& id : std::views::values(wallets_.at(wallet))) {
+            ids.push_back(id);
+            if (by_id_.at(id)->is_failing) break;
+        }
+    return ids;
 }
 
 std::vector<RemovedTransaction> Pool::set_tip(chain::ValidBlockPtr tip,
-                                              const std::vector<std::string>& reverted,
+                                              const std::vector<RevertedTransaction>& reverted,
                                               base::Time now, ledger::ValidationCache& cache) {
     const bool has_new_params = tip->params() != tip_->params();
     if (has_new_params)

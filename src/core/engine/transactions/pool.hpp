@@ -16,6 +16,7 @@
 #include "engine/transactions/batched_trie.hpp"
 #include "engine/transactions/failed_transactions.hpp"
 #include "engine/transactions/lost_transactions.hpp"
+#include "engine/transactions/missing_writes.hpp"
 #include "engine/transactions/recorded_execution.hpp"
 #include "engine/transactions/wallet_bytes.hpp"
 #include "engine/view.hpp"
@@ -38,9 +39,21 @@ inline constexpr std::size_t kDeferFromSize = 32;
 /// The limit for the deferred tokens of one account: see `account_of`.
 inline constexpr std::size_t kDeferredBytesMax = 128 << 10;
 
+/// A transaction of a block that has left the chain.
+struct RevertedTransaction {
+    const std::string& token;
+    const ledger::Receipt& receipt;
+};
+
 /// The pending transactions of this node.  Together, in the order of their arrival, they are valid
 /// after the tip.  On a new tip, only those whose inputs have changed are executed again (see
 /// RecordedExecution).
+///
+/// If a contract refuses a client's transaction, the pool does too.  But once a node has accepted
+/// a transaction, later ones of its wallet need its `seq`.  So it stays although it *fails*, and a
+/// block records that.  Only a node that has seen it succeed can tell which of the later ones must
+/// not apply now (see MissingWrites).  So peers take those only when a block has the failure, and
+/// this node announces them again.
 ///
 /// Under load, a node that leaves the next block to a leader *defers* the transactions of peers.
 /// They have a valid signature and the next `seq`, but they are executed only in their block.  So
@@ -71,14 +84,20 @@ class Pool {
                                                            const ledger::DigestIndex&)>;
     Outcome add(std::string_view token, base::Time now, ledger::ValidationCache& cache,
                 const Condition& condition = {});
-    /// Does the same for a caller that has the id, which is the hash of the token.
-    Outcome add(std::string_view token, const base::EntryId& id, base::Time now,
-                ledger::ValidationCache& cache) {
-        return insert(token, id, now, cache, true);
+    /// Does the same, but keeps a transaction that fails.  Requires: `id` is the hash of the token.
+    Outcome add_from_peer(std::string_view token, const base::EntryId& id, base::Time now,
+                          ledger::ValidationCache& cache) {
+        return insert(token, id, now, cache, Source::peer);
     }
-    /// Like `add`, but defers the execution if it can.  Requires: `id` is the hash of the token.
+    /// Like `add_from_peer`, but defers the execution if it can.
     Outcome add_deferred(std::string_view token, const base::EntryId& id, base::Time now,
                          ledger::ValidationCache& cache);
+    /// Takes a transaction that was pending when the node stopped, or returns why it does not.
+    std::optional<RemovalReason> restore(std::string_view token, base::Time now,
+                                         ledger::ValidationCache& cache);
+    /// Returns why a transaction that was dropped before the node stopped must not apply now.
+    RemovalReason explain_dropped(std::string_view token, base::Time now,
+                                  ledger::ValidationCache& cache);
     [[nodiscard]] bool has_deferred() const { return !deferred_bytes_.empty(); }
     /// Executes all deferred transactions, and removes those that are not valid.
     void execute_deferred(base::Time now, ledger::ValidationCache& cache);
@@ -87,13 +106,12 @@ class Pool {
     /// Returns what the execution of deferred transactions has removed since the last call.
     std::vector<RemovedTransaction> take_invalid() { return std::exchange(invalid_, {}); }
 
-    /// Updates the pool for a new tip.  Transactions in `reverted`, from blocks that left the
-    /// chain, return to the pool if they are still valid.  Returns the transactions of both kinds
-    /// that are now neither valid nor in the chain.
-    [[nodiscard]] std::vector<RemovedTransaction> set_tip(chain::ValidBlockPtr tip,
-                                                          const std::vector<std::string>& reverted,
-                                                          base::Time now,
-                                                          ledger::ValidationCache& cache);
+    /// Updates the pool for a new tip.  The transactions in `reverted` return to the pool.  Returns
+    /// the transactions of both kinds that are now neither pending nor in the chain.  A wallet that
+    /// loses one also loses its later ones, whose sender may sign them again with other numbers.
+    [[nodiscard]] std::vector<RemovedTransaction> set_tip(
+        chain::ValidBlockPtr tip, const std::vector<RevertedTransaction>& reverted, base::Time now,
+        ledger::ValidationCache& cache);
     /// Replaces the tip by a copy of the same block.  Executes nothing.
     void use_copy_of_tip(chain::ValidBlockPtr copy);
     /// Removes and returns the transactions that have expired, and those that are no longer valid
@@ -121,6 +139,13 @@ class Pool {
     /// Returns the transactions that have had to make space for others since the last call, and
     /// have not come back.
     std::vector<RemovedTransaction> take_displaced();
+    /// Returns the transactions that peers may have left out because of a failure, as far as they
+    /// would take them now.
+    std::vector<base::EntryId> list_held_up();
+    /// Returns true if a pending transaction of this wallet fails.
+    [[nodiscard]] bool has_failure(const base::WalletId& wallet) const {
+        return failures_.contains(wallet);
+    }
     /// Returns null if the transaction is not pending.
     [[nodiscard]] const PendingTransaction* find(const base::EntryId& id) const;
     [[nodiscard]] const ledger::Trie<PendingTransaction>& all() const { return pending_.read(); }
@@ -148,11 +173,18 @@ class Pool {
     [[nodiscard]] std::int64_t executions() const { return executions_; }
 
   private:
+    enum class Source : std::uint8_t {
+        client,
+        peer,
+        earlier,  // this node has accepted it before, so its wallet is not charged again
+    };
     struct Arrival {
         std::shared_ptr<const PendingTransaction> transaction;  // in `pending_`
         std::optional<RecordedExecution> execution;
         base::Time since;  // a new tip does not change it
         bool is_deferred = false;
+        bool is_failing = false;
+        std::optional<ExpectedWrites> expected = {};  // nullopt while it is deferred
     };
     /// An execution on the pending state, which is not changed yet.
     struct Attempt {
@@ -164,26 +196,34 @@ class Pool {
         [[nodiscard]] bool has_failed_in_actions() const;
     };
 
-    /// Transactions that were accepted before are not charged to their wallet again.
+    /// What `rebuild` knows of the transactions that it has taken back so far.
+    struct Rebuild {
+        MissingWrites missing;
+        std::set<base::WalletId> refused_in_chain;
+        std::vector<RemovedTransaction> removed;
+    };
+
+    using OnKept = std::function<void(const ledger::Receipt&)>;
     Outcome insert(std::string_view token, const base::EntryId& id, base::Time now,
-                   ledger::ValidationCache& cache, bool is_charged,
-                   const Condition& condition = {});
-    Attempt attempt(const ledger::VerifiedTx& tx, base::Time now, ledger::ValidationCache& cache);
-    /// Adds the changes of an attempt that was applied to `state_`.
-    std::optional<RecordedExecution> commit(const ledger::Transaction& tx, Attempt applied,
-                                            ledger::ValidationCache& cache);
-    /// Executes a pending transaction whose changes are not in `state_`.  Returns false if that
-    /// fails.
+                   ledger::ValidationCache& cache, Source source, const Condition& condition = {},
+                   const OnKept& on_kept = {});
+    /// With `sender`, it executes the transaction as if its number were the next one.
+    Attempt attempt(const ledger::VerifiedTx& tx, base::Time now, ledger::ValidationCache& cache,
+                    const std::optional<base::WalletId>& sender = std::nullopt);
+    /// Adds the changes of an attempt that has a receipt to `state_`.
+    void commit(const ledger::Transaction& tx, Attempt result, Arrival& arrival,
+                ledger::ValidationCache& cache);
+    /// Executes a pending transaction whose changes are not in `state_`.  Returns false if its
+    /// outcome has changed so that the pool must be rebuilt.
     bool execute(Arrival& arrival, base::Time now, ledger::ValidationCache& cache);
     void execute_wallet(const base::WalletId& wallet, base::Time now,
                         ledger::ValidationCache& cache);
     [[nodiscard]] bool may_defer(const ledger::Transaction& tx, const ledger::Wallet& sender,
                                  base::Time now);
     void end_deferral(Arrival& arrival);
-    /// Adds a transaction, and gives it its number of arrival.  Requires: it is deferred, or its
-    /// changes are in `state_`.
-    Arrival& append(PendingTransaction transaction, std::optional<RecordedExecution> execution,
-                    base::Time now);
+    void set_failing(Arrival& arrival, bool is_failing);
+    /// Adds a transaction, and gives it its number of arrival.  The caller defers or commits it.
+    Arrival& append(PendingTransaction transaction, base::Time now);
     /// Removes a pending transaction from everything but `wallets_` and `next_seq_`.
     void erase(const base::EntryId& id);
     /// Refuses with `pool_wallet_full` if the wallet must not have another pending transaction.
@@ -197,15 +237,22 @@ class Pool {
     void reset_state();
     void clear();
     /// Removes the transactions that the tip contains.  Returns false if others have taken the
-    /// numbers of those that remain.
+    /// numbers of those that remain, or if one has an outcome that can affect them.
     bool remove_mined();
-    /// Applies the transactions that are not deferred to the state of the tip.  Returns false if
-    /// one of them fails.
+    /// Applies the transactions that are not deferred to the state of the tip.  Returns false as
+    /// `execute` does.
     bool repeat_executed(base::Time now, ledger::ValidationCache& cache);
     /// Fills the pool again, first with `reverted` and then with its own transactions.  Leaves out
     /// those that the chain contains, and defers none.  Returns those that are not valid.
-    std::vector<RemovedTransaction> rebuild(const std::vector<std::string>& reverted,
+    std::vector<RemovedTransaction> rebuild(const std::vector<RevertedTransaction>& reverted,
                                             base::Time now, ledger::ValidationCache& cache);
+    void take_back(Arrival old, Rebuild& progress, base::Time now, ledger::ValidationCache& cache);
+    /// Returns why the transaction must not return, although it may be valid.
+    std::optional<RemovalReason> find_obstacle(const PendingTransaction& transaction,
+                                               const MissingWrites& missing, base::Time now,
+                                               ledger::ValidationCache& cache);
+    /// Returns null unless the transaction is in a block of the chain that is in memory.
+    [[nodiscard]] const ledger::Receipt* find_receipt(const base::EntryId& id) const;
     [[nodiscard]] ledger::TxContext next_block_context(base::Time now) const;
     /// Lets `time_needed` cover this `iat`, if it is not too far ahead.
     void allow_for(base::Time iat, base::Time now);
@@ -231,6 +278,8 @@ class Pool {
     /// block.
     std::set<base::WalletId> blocked_wallets_;
     std::vector<RemovedTransaction> displaced_;
+    std::map<base::WalletId, std::int64_t> failures_;       // how many pending ones fail; never 0
+    std::map<base::WalletId, std::int64_t> held_up_;        // the last `seq` for `list_held_up`
     std::map<base::WalletId, std::size_t> deferred_bytes_;  // by account; never 0
     bool has_executed_deferred_ = false;                    // on this tip
     std::vector<RemovedTransaction> invalid_;

@@ -80,24 +80,27 @@ TEST_F(DeferringPool, a_client_causes_only_the_executions_of_its_wallet) {
     EXPECT_TRUE(pool.has_deferred());
 }
 
-TEST_F(DeferringPool, an_invalid_transaction_does_not_take_the_number_of_a_valid_one) {
+TEST_F(DeferringPool, a_failing_transaction_keeps_its_number_and_ends_what_the_wallet_has_here) {
     const auto invalid = failing("alice", 1);
     ASSERT_TRUE(defer(invalid) && defer(note_of_alice(2)));
-    EXPECT_TRUE(submit(note_of_alice(1)));
+    EXPECT_FALSE(submit(note_of_alice(1)));
     const auto removed = pool.take_invalid();
-    ASSERT_EQ(removed.size(), 2U);
-    EXPECT_EQ(removed[0].token, invalid);
-    EXPECT_EQ(std::get<ledger::Receipt>(removed[0].why).message, "no");
+    ASSERT_EQ(removed.size(), 1U);
+    EXPECT_EQ(removed[0].token, note_of_alice(2));
+    EXPECT_NE(pool.find(id_of(invalid)), nullptr);
     EXPECT_EQ(next_seq_of_alice(), 2);
+    EXPECT_FALSE(defer(note_of_alice(2)));
 }
 
 TEST_F(DeferringPool, executes_all_before_it_refuses_and_then_defers_none_until_the_next_tip) {
     ASSERT_TRUE(defer(note_of_alice(1)));
     EXPECT_FALSE(submit(failing("bob", 1)));
     EXPECT_FALSE(pool.has_deferred());
-    EXPECT_FALSE(defer(failing("alice", 2)));
+    EXPECT_TRUE(defer(note_of_alice(2)));
+    EXPECT_FALSE(pool.has_deferred());
     EXPECT_TRUE(mine({}).empty());
-    EXPECT_TRUE(defer(failing("alice", 2)));
+    EXPECT_TRUE(defer(note_of_alice(3)));
+    EXPECT_TRUE(pool.has_deferred());
 }
 
 TEST_F(DeferringPool, reports_a_transaction_whose_number_a_block_has_used) {
@@ -112,8 +115,8 @@ TEST_F(DeferringPool, reports_a_transaction_whose_number_a_block_has_used) {
 TEST_F(DeferringPool, executes_all_when_the_load_has_ended) {
     const auto of_founder = pool.transactions_for_next_block();
     ASSERT_TRUE(defer(failing("alice", 1)));
-    EXPECT_EQ(mine(of_founder).size(), 1U);
-    EXPECT_TRUE(pool.empty());
+    EXPECT_TRUE(mine(of_founder).empty());
+    EXPECT_TRUE(pool.has_failure({net.key("alice").id().hash}));
 }
 
 TEST_F(DeferringPool, is_like_an_ordinary_pool_after_it_has_executed_all) {
@@ -123,7 +126,7 @@ TEST_F(DeferringPool, is_like_an_ordinary_pool_after_it_has_executed_all) {
         ASSERT_TRUE(defer(token));
         tokens.push_back(token);
     }
-    for (const auto& token : tokens) ordinary.add(token, now, net.cache);
+    for (const auto& token : tokens) ordinary.add_from_peer(token, id_of(token), now, net.cache);
     pool.execute_deferred(id_of(note_of_alice(1)), now, net.cache);
     EXPECT_FALSE(pool.has_deferred());
     EXPECT_EQ(pool.gas(), ordinary.gas());
@@ -132,21 +135,23 @@ TEST_F(DeferringPool, is_like_an_ordinary_pool_after_it_has_executed_all) {
 
 // Threat: member-flood
 TEST_F(DeferringPool, limits_the_deferred_bytes_and_the_failures_of_a_wallet) {
-    EXPECT_FALSE(defer(failing("bob", 1))) << "a wallet without roles is never deferred";
-    std::vector<std::string> flood;
-    for (std::int64_t seq = 1; seq <= 4; ++seq) flood.push_back(failing("alice", seq, 24'000));
-    const auto extra = failing("alice", 5, 24'000);
+    EXPECT_TRUE(defer(failing("bob", 1)));
+    EXPECT_FALSE(pool.has_deferred()) << "a wallet without roles is never deferred";
+    constexpr std::size_t kPadding = 24'000;
+    std::int64_t used = 0;
     const auto count_accepted = [&] {
-        std::size_t accepted = 0;
-        for (const auto& token : flood) accepted += defer(token) ? 1U : 0U;
-        EXPECT_FALSE(defer(extra));
-        EXPECT_EQ(pool.size(), kDeferFromSize);
-        EXPECT_EQ(pool.take_invalid().size(), accepted);
-        EXPECT_TRUE(mine({}).empty());
-        return accepted;
+        std::vector<std::string> accepted;
+        for (auto seq = used + 1; defer(failing("alice", seq, kPadding)); ++seq)
+            accepted.push_back(failing("alice", seq, kPadding));
+        EXPECT_FALSE(pool.has_deferred());
+        EXPECT_TRUE(pool.take_invalid().empty());
+        mine(accepted);
+        used += std::ssize(accepted);
+        return accepted.size();
     };
-    ASSERT_EQ(count_accepted(), kDeferredBytesMax / extra.size());
-    const auto gas = ledger::kTokenByteGas * std::ssize(flood) * std::ssize(extra);
+    const auto bytes = failing("alice", 1, kPadding).size();
+    ASSERT_EQ(count_accepted(), kDeferredBytesMax / bytes);
+    const auto gas = ledger::kTokenByteGas * used * static_cast<std::int64_t>(bytes);
     for (auto left = FailedTransactions::kGasBurst; left > 0; left -= gas) count_accepted();
     EXPECT_EQ(count_accepted(), 0U) << "the wallet has used up its allowance for failures";
 }

@@ -74,20 +74,32 @@ struct RecordedExecutionTest : testing::Test {
     /// Returns how many transactions the pool has executed for the new block.
     std::int64_t mine(const std::vector<std::string>& entries, bool replaces_tip = false) {
         const auto reverted = replaces_tip ? tip->content.entries : std::vector<std::string>{};
+        const auto old_tip = tip;
+        std::vector<RevertedTransaction> returning;
+        for (std::size_t i = 0; i < reverted.size(); ++i)
+            returning.push_back({reverted[i], old_tip->receipts[i]});
         tip = *net.add(net.block_on(replaces_tip ? tip->parent : tip, entries));
         pending.insert(pending.begin(), reverted.begin(), reverted.end());
         const auto before = pool.executions();
-        compare_with_new_pool(pool.set_tip(tip, reverted, {}, net.cache).size());
+        compare_with_new_pool(pool.set_tip(tip, returning, {}, net.cache));
         return pool.executions() - before;
     }
-    void compare_with_new_pool(std::size_t removed) {
+    void compare_with_new_pool(const std::vector<RemovedTransaction>& removed) {
         std::erase_if(pending,
                       [&](const auto& token) { return tip->find_entry({base::sha256(token)}); });
         Pool fresh{tip};
+        std::set<base::KeyId> interrupted;
         const auto is_refused = [&](const std::string& token) {
-            return !std::holds_alternative<Pool::Admission>(fresh.add(token, {}, net.cache));
+            // A new pool does not know what an earlier transaction had written at first.
+            const auto found = std::ranges::find(removed, token, &RemovedTransaction::token);
+            const auto key = ledger::parse_tx(token)->jws.kid;
+            if ((found != removed.end() && std::holds_alternative<DependsOnChange>(found->why)) ||
+                interrupted.contains(key) ||
+                !std::holds_alternative<Pool::Admission>(fresh.add(token, {}, net.cache)))
+                interrupted.insert(key);
+            return interrupted.contains(key);
         };
-        EXPECT_EQ(removed, std::erase_if(pending, is_refused));
+        EXPECT_EQ(removed.size(), std::erase_if(pending, is_refused));
         EXPECT_EQ(pool.gas(), fresh.gas());
         EXPECT_TRUE(pool.transactions_for_next_block() == fresh.transactions_for_next_block());
     }

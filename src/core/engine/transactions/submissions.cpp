@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "ledger/protocol_version.hpp"
+#include "ledger/tokens/login_token.hpp"
 
 namespace engine {
 
@@ -49,6 +50,8 @@ void Submissions::accept(const TokenSubmitted& event, const Pool::Admission& adm
 void Submissions::refuse(Ticket ticket, Refusal why) {
     // After `needs_approval`, the client proposes the same actions as a change.
     if (why.fault != Fault::needs_approval) outbox_.remember_refusal(why, "transaction");
+    if (why.fault == Fault::token_expired || why.fault == Fault::token_not_yet_valid)
+        why.detail = ledger::point_to_clocks(now_);
     if (const auto warning = describe_clock_error(clock_.error()); !warning.empty())
         why.detail += (why.detail.empty() ? "" : "; ") + warning;
     outbox_.reply(ticket, std::move(why));

@@ -7,6 +7,7 @@
 
 #include "engine/peers/answers.hpp"
 #include "ledger/actions.hpp"
+#include "private_data/exchange.hpp"
 
 namespace engine {
 
@@ -40,23 +41,33 @@ bool may_be_in_old_block(const std::string& token, const chain::ValidBlock& tip,
 }
 
 /// The transactions of the blocks from `tip` down to `common`, oldest first.
-std::vector<std::string> reverted_transactions(const chain::ValidBlock& tip,
-                                               const chain::ValidBlock& common,
-                                               LostTransactions& lost) {
-    std::vector<std::string> reverted;
-    for (const auto* block = &tip; block != &common; block = block->parent.get()) {
-        std::vector<std::string> transactions;
-        for (std::size_t i = 0; i < block->receipts.size(); ++i) {
-            if (!ledger::is_transaction(block->receipts[i])) continue;
-            transactions.push_back(block->content.entries[i]);
-            lost.block_reverted(block->receipts[i].id, block->height());
+std::vector<RevertedTransaction> reverted_transactions(const chain::ValidBlock& tip,
+                                                       const chain::ValidBlock& common,
+                                                       LostTransactions& lost) {
+    std::vector<RevertedTransaction> reverted;
+    for (auto height = common.height().next(); height <= tip.height(); height = height.next()) {
+        const auto& block = *tip.ancestor(height);
+        for (std::size_t i = 0; i < block.receipts.size(); ++i) {
+            if (!ledger::is_transaction(block.receipts[i])) continue;
+            reverted.push_back({block.content.entries[i], block.receipts[i]});
+            lost.block_reverted(block.receipts[i].id, height);
         }
-        reverted.insert(reverted.begin(), transactions.begin(), transactions.end());
     }
     return reverted;
 }
 
 }  // namespace
+
+Transactions::Transactions(const Context& context, const Connections& connections,
+                           std::int64_t unfinal_bytes_max,
+                           std::shared_ptr<const private_data::Exchange> exchange)
+    : Handler{context},
+      connections_{connections},
+      pool_{chain_.tip()},
+      unfinal_{unfinal_bytes_max},
+      lost_{[exchange = std::move(exchange)](const base::ValueId& id) {
+          return exchange ? exchange->read_disclosure(id) : std::nullopt;
+      }} {}
 
 bool Transactions::exceeds_memory(const std::string& token, bool is_submitted) const {
     if (!unfinal_.is_full()) return false;
@@ -81,9 +92,7 @@ Pool::Outcome Transactions::add_submitted(const std::string& token,
 void Transactions::publish_submitted(const base::EntryId& id, const TokenSubmitted& event) {
     outbox_.add(StorePending{event.token});
     const auto& pending = *pool_.find(id);
-    if (lost_.has_wallet(pending.wallet))
-        if (const auto tx = ledger::verify_tx(event.token, chain_.tip()->state, cache_))
-            lost_.transaction_seen(**tx, pending.wallet);
+    note_pending(pending, event.disclosures);
     outbox_.add(LogLine{.text = "transaction " + id.hex() + " is pending", .is_debug = true});
     if (event.disclosures.empty())
         batch_.push(id, event.token.size());
@@ -92,9 +101,23 @@ void Transactions::publish_submitted(const base::EntryId& id, const TokenSubmitt
     add_early_transactions(pending.wallet, pending.seq + 1);
 }
 
-Pool::Outcome Transactions::add_to_pool(const std::string& token_of_peer, const base::EntryId& id) {
-    return may_defer_ ? pool_.add_deferred(token_of_peer, id, now_, cache_)
-                      : pool_.add(token_of_peer, id, now_, cache_);
+void Transactions::note_pending(const PendingTransaction& pending,
+                                const std::vector<contract::Disclosure>& given) {
+    if (!lost_.has_wallet(pending.wallet)) return;
+    if (const auto tx = ledger::verify_tx(pending.token, pending.id, chain_.tip()->state, cache_))
+        lost_.transaction_seen(**tx, pending.wallet, given);
+}
+
+Pool::Outcome Transactions::add_to_pool(const std::string& token, const base::EntryId& id,
+                                        wire::PeerId from) {
+    auto outcome = may_defer_ ? pool_.add_deferred(token, id, now_, cache_)
+                              : pool_.add_from_peer(token, id, now_, cache_);
+    if (const auto* added = std::get_if<Pool::Admission>(&outcome); added && added->is_new) {
+        outbox_.add(StorePending{token});  // a transaction of our clients may come to depend on it
+        batch_.announce(id, from);
+        note_pending(*pool_.find(id));
+    }
+    return outcome;
 }
 
 void Transactions::execute_for(const wire::PrivateMessage& message) {
@@ -118,18 +141,13 @@ bool Transactions::allow_deferring(bool is_allowed) {
 base::RuleResult<void> Transactions::add_from_peer(const std::string& token,
                                                    const base::EntryId& id, wire::PeerId from) {
     if (exceeds_memory(token, false)) return {};
-    const auto outcome = add_to_pool(token, id);
+    const auto outcome = add_to_pool(token, id, from);
     if (const auto* why = std::get_if<Refusal>(&outcome)) {
         if (is_hostile(why->fault)) return *why;
         if (why->fault == Fault::seq_gap) keep_early_transaction(token, id, from);
     }
-    if (const auto* receipt = std::get_if<ledger::Receipt>(&outcome))
-        if (const auto tx = ledger::verify_tx(token, chain_.tip()->state, cache_))
-            early_transactions_.drop_after(receipt->sender, (*tx)->seq, now_);
     const auto* added = std::get_if<Pool::Admission>(&outcome);
     if (added == nullptr || !added->is_new) return {};
-    outbox_.add(StorePending{token});  // a transaction of our clients may come to depend on it
-    batch_.announce(added->id, from);
     outbox_.work().useful_bytes += std::ssize(token);
     const auto& pending = *pool_.find(added->id);
     add_early_transactions(pending.wallet, pending.seq + 1);
@@ -148,22 +166,28 @@ void Transactions::on(const TransactionRestored& event) {
     if (event.height && !event.is_abandoned && tx && tx->exp.seconds + kLostSeconds < now_.seconds)
         return;
     if (event.height) lost_.block_reverted(id, *event.height);
+    if (auto why = take_restored(event)) return keep_lost({{event.token, std::move(*why)}});
+    if (event.is_abandoned) batch_.announce(id, std::nullopt);
+}
+
+std::optional<RemovalReason> Transactions::take_restored(const TransactionRestored& event) {
+    // The sender may have been told, and may have entered the change again.
+    if (event.was_lost && !event.is_abandoned)
+        return pool_.explain_dropped(event.token, now_, cache_);
+    if (!event.is_abandoned) return pool_.restore(event.token, now_, cache_);
     auto outcome = pool_.add(event.token, now_, cache_);
-    std::vector<RemovedTransaction> removed;
-    if (auto* refusal = std::get_if<Refusal>(&outcome))
-        removed.push_back({event.token, std::move(*refusal)});
-    else if (auto* receipt = std::get_if<ledger::Receipt>(&outcome))
-        removed.push_back({event.token, std::move(*receipt)});
-    else if (event.is_abandoned)
-        batch_.announce(id, std::nullopt);
-    keep_lost(std::move(removed));
+    if (auto* refusal = std::get_if<Refusal>(&outcome)) return std::move(*refusal);
+    if (auto* receipt = std::get_if<ledger::Receipt>(&outcome)) return std::move(*receipt);
+    return std::nullopt;
 }
 
 void Transactions::tick() {
     keep_lost(pool_.take_displaced());
     keep_lost(pool_.expire(now_, cache_));
     lost_.clean_up(*chain_.tip(), now_);
+    changed_.clean_up(now_);
     early_transactions_.expire(now_);
+    announce_held_up();
     // Witnesses must know a transaction that the leader leaves out.
     announce(relayed_.front(), connections_.peers().ready(), {});
     relayed_.front() = std::exchange(relayed_.back(), {});
@@ -175,14 +199,21 @@ std::vector<std::string> Transactions::tip_changed(const chain::ValidBlock& old_
     unfinal_.tip_changed(common, chain_);
     const auto reverted = reverted_transactions(old_tip, common, lost_);
     auto removed = pool_.set_tip(tip, reverted, now_, cache_);
-    for (const auto& token : reverted)
-        if (pool_.find({base::sha256(token)}) != nullptr) outbox_.add(StorePending{token});
+    for (const auto& [token, receipt] : reverted)
+        if (pool_.find(receipt.id) != nullptr) outbox_.add(StorePending{token});
+    changed_.chain_changed(old_tip, common, *tip);
     auto lines = lost_.add_removed(std::move(removed), old_tip, *tip, cache_);
     lost_.chain_changed(common, *tip, now_, cache_);
     return lines;
 }
 
-void Transactions::add_early_transactions_after_block() {
+void Transactions::announce_held_up() {
+    if (connections_.holds_transactions()) return;
+    for (const auto& id : pool_.list_held_up()) batch_.announce(id, std::nullopt);
+}
+
+void Transactions::continue_after_block() {
+    announce_held_up();
     for (const auto& wallet : early_transactions_.wallets())
         add_early_transactions(wallet, ledger::last_seq(chain_.tip()->state, wallet).seq + 1);
 }
@@ -222,6 +253,7 @@ void Transactions::describe(View& view) const {
         pool_.empty() ? now_ : std::max(chain_.tip()->header().iat, pool_.pending_since());
     view.next_seq = pool_.next_seq_by_wallet();
     view.lost = lost_.all();
+    view.changed = changed_.all();
     view.unfinal_bytes = unfinal_.bytes();
     view.is_unfinal_memory_full = unfinal_.is_full();
 }
@@ -236,14 +268,14 @@ void Transactions::keep_early_transaction(const std::string& token, const base::
 }
 
 void Transactions::add_early_transactions(base::WalletId wallet, std::int64_t seq) {
-    while (const auto next = early_transactions_.take(wallet, seq++, now_)) {
-        const auto outcome = add_to_pool(next->token, next->id);
-        const auto* added = std::get_if<Pool::Admission>(&outcome);
-        if (added == nullptr) return early_transactions_.drop_after(wallet, seq - 1, now_);
-        if (!added->is_new) continue;
-        outbox_.add(StorePending{next->token});
-        batch_.announce(added->id, next->from);
+    for (; !pool_.has_failure(wallet); ++seq) {
+        const auto next = early_transactions_.take(wallet, seq, now_);
+        if (!next) return;
+        if (!std::holds_alternative<Pool::Admission>(
+                add_to_pool(next->token, next->id, next->from)))
+            return early_transactions_.drop_after(wallet, seq, now_);
     }
+    early_transactions_.drop_after(wallet, seq - 1, now_);
 }
 
 void Transactions::keep_lost(std::vector<RemovedTransaction> removed) {

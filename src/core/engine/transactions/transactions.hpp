@@ -2,15 +2,22 @@
 #pragma once
 #include <array>
 #include <cstdint>
+#include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "engine/peers/connections.hpp"
+#include "engine/transactions/changed_results.hpp"
 #include "engine/transactions/early_transactions.hpp"
 #include "engine/transactions/gossip_batch.hpp"
 #include "engine/transactions/lost_transactions.hpp"
 #include "engine/transactions/pool.hpp"
 #include "engine/transactions/unfinal_memory.hpp"
+
+namespace private_data {
+class Exchange;
+}
 
 namespace engine {
 
@@ -21,12 +28,10 @@ namespace engine {
 /// the node only announces its id.  Both wait in a GossipBatch until Driver asks for them.
 class Transactions : public Handler {
   public:
+    /// `exchange` is null if the node keeps no private values.
     Transactions(const Context& context, const Connections& connections,
-                 std::int64_t unfinal_bytes_max)
-        : Handler{context},
-          connections_{connections},
-          pool_{chain_.tip()},
-          unfinal_{unfinal_bytes_max} {}
+                 std::int64_t unfinal_bytes_max,
+                 std::shared_ptr<const private_data::Exchange> exchange);
 
     /// If the transaction is new, call `publish_submitted` afterwards.
     Pool::Outcome add_submitted(const std::string& token, const Pool::Condition& condition);
@@ -40,13 +45,14 @@ class Transactions : public Handler {
     /// true if it has executed some.  Call this at the end of each step.
     bool allow_deferring(bool is_allowed);
     void on(const TransactionRestored& event);
+    void on(ResultsRestored event) { changed_.restore(std::move(event.results)); }
     void tick();
 
-    /// Returns lines for the log about the transactions that are lost now.
+    /// Returns lines for the log about the transactions that are dropped now.
     [[nodiscard]] std::vector<std::string> tip_changed(const chain::ValidBlock& old_tip,
                                                        const chain::ValidBlock& common);
-    /// Adds the transactions that have waited for those in the new tip.
-    void add_early_transactions_after_block();
+    /// Adds and announces the transactions that have waited for those in the new tip.
+    void continue_after_block();
     /// Call this when the chain has replaced its tip by a copy.
     void use_copy_of_tip() { pool_.use_copy_of_tip(chain_.tip()); }
 
@@ -61,7 +67,13 @@ class Transactions : public Handler {
   private:
     /// Returns true if the transaction is new, and UnfinalMemory has no space for it.
     [[nodiscard]] bool exceeds_memory(const std::string& token, bool is_submitted) const;
-    Pool::Outcome add_to_pool(const std::string& token_of_peer, const base::EntryId& id);
+    Pool::Outcome add_to_pool(const std::string& token, const base::EntryId& id, wire::PeerId from);
+    /// Returns why the transaction is not pending again.
+    std::optional<RemovalReason> take_restored(const TransactionRestored& event);
+    /// Tells `lost_` of a transaction that has entered the pool.
+    void note_pending(const PendingTransaction& pending,
+                      const std::vector<contract::Disclosure>& given = {});
+    void announce_held_up();
     void keep_early_transaction(const std::string& token, const base::EntryId& id,
                                 wire::PeerId from);
     /// Adds the waiting transactions of this wallet to the pool, from `seq` up to the next gap.
@@ -75,6 +87,7 @@ class Transactions : public Handler {
     Pool pool_;
     UnfinalMemory unfinal_;
     LostTransactions lost_;
+    ChangedResults changed_;
     EarlyTransactions early_transactions_;
     bool may_defer_ = false;
     GossipBatch batch_;

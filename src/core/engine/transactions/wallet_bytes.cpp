@@ -46,6 +46,8 @@ void AccountBytes::remove(const base::WalletId& account, const base::WalletId& w
 
 base::Bucket& WalletAllowance::account(const base::WalletId& wallet, base::Time now) {
     const auto now_ms = now.seconds * 1'000;
+    // After the clock was set back by much, no bucket would fill until it has caught up.
+    if (std::exchange(last_use_, now).seconds > now.seconds + 60) accounts_.clear();
     if (accounts_.size() >= clean_up_at_) {
         std::erase_if(accounts_, [&](const auto& entry) { return entry.second.full(now_ms); });
         clean_up_at_ = std::max(kAccountsKept, 2 * accounts_.size());

@@ -77,6 +77,7 @@ class WalletAllowance {
     std::int64_t burst_;
     std::map<base::WalletId, base::Bucket> accounts_;
     std::size_t clean_up_at_ = kAccountsKept;  // this number of accounts
+    base::Time last_use_;
 };
 
 /// Limits how fast a wallet without roles can fill the pool, and with it the blocks.  An admin may

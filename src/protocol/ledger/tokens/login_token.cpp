@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ledger/tokens/login_token.hpp"
+#include "base/time_text.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -42,8 +43,9 @@ base::RuleResult<void> check_grant(const Grant& grant, const LoginContext& conte
     if (grant.exp < grant.iat || grant.exp.seconds - grant.iat.seconds > kLoginSecondsMax)
         return Refusal{Fault::lifetime_too_long, "the limit for a login is 600 seconds"};
     if (grant.iat.seconds > context.now.seconds + kLoginClockLeewaySeconds)
-        return Fault::token_not_yet_valid;
-    if (context.now >= grant.exp) return Fault::token_expired;
+        return Refusal{Fault::token_not_yet_valid, point_to_clocks(context.now)};
+    if (context.now >= grant.exp)
+        return Refusal{Fault::token_expired, point_to_clocks(context.now)};
     return {};
 }
 
@@ -129,6 +131,11 @@ Json access_payload(const AccessClaims& claims) {
     payload.set("jti", claims.id);
     payload.set("sub", base::text(claims.wallet));
     return payload;
+}
+
+std::string point_to_clocks(base::Time now) {
+    return "the clock of the node shows " + base::utc_text(now) +
+           "; if you have just signed the token, that clock or yours is wrong";
 }
 
 }  // namespace ledger

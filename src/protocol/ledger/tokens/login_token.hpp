@@ -71,4 +71,7 @@ base::Json access_payload(const AccessClaims& claims);
 /// Reverses `access_payload`.  Refuses with `payload_members` or `payload_value`.
 base::RuleResult<AccessClaims> read_access_payload(const base::Json& payload);
 
+/// Returns the detail for a token of a client that is not valid at the time of the node.
+std::string point_to_clocks(base::Time now);
+
 }  // namespace ledger

@@ -14,6 +14,7 @@
 #include "client/errors.hpp"
 #include "client/open_changes.hpp"
 #include "client/organisations/staff.hpp"
+#include "client/submitting/open_outcomes.hpp"
 #include "client/transactions.hpp"
 #include "ledger/contracts/payloads.hpp"
 #include "ledger/contracts/uploads.hpp"
@@ -107,6 +108,7 @@ std::string find_contract_proposal(const Node& node, const ComparedContract& con
 Json::Array upload_contract(const Node& node, jose::Signer& signer, const Source& source,
                             const ComparedContract& contract) {
     const auto wallet = text_of(request_own_wallet(node, signer), "id");
+    settle_open_outcomes(node, signer.key().id());
     const auto [uploads, payload] = source.contract.file.has_parts()
                                         ? prepare_parts(node, wallet, contract.draft)
                                         : prepare_whole(node, wallet, signer, contract.draft);

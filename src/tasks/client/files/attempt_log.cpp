@@ -26,10 +26,7 @@ constexpr std::size_t kIdempotencyKeyBytesMax = 255;
 constexpr std::size_t kAttemptFileBytesMax = 1'024;
 
 std::string find_attempts_folder() {
-    if (const char* set = std::getenv("XDG_STATE_HOME"); set != nullptr && *set == '/')
-        return std::string{set} + "/jotchain/attempts";
-    if (const char* home = std::getenv("HOME"); home != nullptr && *home == '/')
-        return std::string{home} + "/.local/state/jotchain/attempts";
+    if (const auto state = find_state_folder()) return *state + "/attempts";
     throw UsageError{"An idempotency key needs a directory. Set HOME or XDG_STATE_HOME."};
 }
 
@@ -52,11 +49,23 @@ Json without_file_keys(Json actions) {
 
 }  // namespace
 
+std::optional<std::string> find_state_folder() {
+    if (const char* set = std::getenv("XDG_STATE_HOME"); set != nullptr && *set == '/')
+        return std::string{set} + "/jotchain";
+    if (const char* home = std::getenv("HOME"); home != nullptr && *home == '/')
+        return std::string{home} + "/.local/state/jotchain";
+    return std::nullopt;
+}
+
+std::string hash_actions(const std::string& salt, const std::vector<Json>& actions) {
+    return hash_json_list({salt, without_file_keys(Json{actions})});
+}
+
 AttemptLog::AttemptLog(const std::string& network, const std::string& wallet,
                        const std::string& key, const std::vector<Json>& actions)
     : folder_{find_attempts_folder()},
       name_{hash_json_list({network, wallet, key})},
-      actions_hash_{hash_json_list({key, without_file_keys(Json{actions})})} {}
+      actions_hash_{hash_actions(key, actions)} {}
 
 void AttemptLog::check_key(const std::string& key) {
     if (key.empty() || key.size() > kIdempotencyKeyBytesMax || !base::is_utf8(key))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -15,6 +16,11 @@ struct SignedAttempt {
     std::int64_t exp = 0;
     bool is_proposal = false;
 };
+
+/// Returns the folder in which commands remember what they have signed, if the user has one.
+std::optional<std::string> find_state_folder();
+/// Gives the same result for a repeated command.
+std::string hash_actions(const std::string& salt, const std::vector<base::Json>& actions);
 
 /// The attempts for one idempotency key, in the files that docs/BEHAVIOUR.md describes.  The
 /// libraries use the same files.  Several processes can use a key at the same time.

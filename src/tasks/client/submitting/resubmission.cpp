@@ -40,9 +40,10 @@ Submission submit_again(const Node& node, jose::Signer& signer, const std::strin
     // cannot look as if another transaction had used the number.
     const auto wallet = node.get("/v1/wallets/" + base::text(signer.key().id()));
     const auto found = node.get("/v1/transactions/" + base::percent_encode(id));
-    if (text_of(found, "status") != "lost") {
+    const auto status = text_of(found, "status");
+    if (status != "lost" && status != "dropped") {
         if (!is_chosen) return {found, id};
-        throw RefusedError{"This transaction is not lost."};
+        throw RefusedError{"This transaction is neither dropped nor lost."};
     }
     if (found.find("sent_again") != nullptr)
         throw RefusedError{"Its actions were already submitted again, as transaction " +
@@ -60,20 +61,28 @@ Submission submit_again(const Node& node, jose::Signer& signer, const std::strin
             "This is not your data directory's node. It says that these actions were lost: " +
             base::write_json(tx->actions) +
             ". If you want them applied now, pass this id to `jotchain resubmit`."};
+    if (!is_chosen && found.find("needs_check") != nullptr)
+        throw RefusedError{text_of(found, "reason") + ": " + base::write_json(tx->actions) +
+                           ". If these actions are still right, pass this id to `jotchain "
+                           "resubmit`."};
     const auto next = number_of(wallet, "next_seq");
     const bool expired = tx->exp < node.clock().now();
-    if (!expired && tx->seq > next)
+    if (status == "dropped" && tx->seq > next)
         throw RefusedError{
             "This transaction is still valid, but before it the network expects transaction "
             "number " +
             std::to_string(next) +
             " of this wallet. Submit another transaction, or wait until this one has expired. "
             "Then try again."};
-    if (const auto rival = sent.extract(tx->seq); rival && !expired) {
-        wait_for_block(node, rival.mapped(), kBlockWaitSeconds);
+    if (const auto rival = sent.extract(tx->seq); rival && status == "dropped") {
+        wait_until_final(node, wait_for_block(node, rival.mapped(), kBlockWaitSeconds),
+                         kFinalWaitSeconds);
         return submit_again(node, signer, id, is_chosen, sent);
     }
-    const bool valid = !expired && tx->seq == next;
+    if (status == "dropped" && tx->seq < next)
+        throw RefusedError{"Another transaction has its number, but is not final. Until it is, "
+                           "this one can still apply. `jotchain status` shows what delays that."};
+    const bool valid = status == "dropped" && !expired;
     std::vector<contract::Disclosure> disclosures;
     if (has_digests(tx->actions)) disclosures = request_lost_disclosures(node, signer, id);
     try {

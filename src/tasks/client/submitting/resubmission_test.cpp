@@ -35,7 +35,7 @@ struct Resubmission : testing::Test {
     std::string token =
         net.tx("bob", {net.network(), 2, now(), {now().seconds + 600}, {chain::note("a")}});
     std::string id = ledger::parse_tx(token)->id.hex();
-    Json found = Json::object({{"status", "lost"}, {"token", token}});
+    Json found = Json::object({{"status", "dropped"}, {"token", token}});
 };
 
 TEST_F(Resubmission, actions_are_not_signed_again_while_their_token_can_still_apply) {
@@ -53,7 +53,7 @@ TEST_F(Resubmission, a_transaction_is_replaced_only_once_and_only_if_it_is_lost)
     found.set("sent_again", "next");
     EXPECT_THAT(refusal("bob"), HasSubstr("already submitted again"));
     found.set("status", "pending");
-    EXPECT_THAT(refusal("bob"), HasSubstr("not lost"));
+    EXPECT_THAT(refusal("bob"), HasSubstr("neither dropped nor lost"));
     EXPECT_EQ(refusal("bob", false), "");
 }
 

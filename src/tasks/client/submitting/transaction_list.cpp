@@ -34,6 +34,8 @@ void run_for_transaction(std::size_t index, std::size_t count, std::string_view 
         step();
     } catch (const UsageError& error) {
         throw UsageError{explain(error)};
+    } catch (const UnknownOutcomeError& error) {
+        throw UnknownOutcomeError{explain(error)};
     } catch (const RefusedError& error) {
         throw RefusedError{explain(error)};
     } catch (const std::runtime_error& error) {

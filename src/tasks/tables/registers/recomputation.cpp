@@ -9,6 +9,7 @@
 #include "client/errors.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/records.hpp"
+#include "client/submitting/open_outcomes.hpp"
 #include "client/transactions.hpp"
 #include "tables/dry_runner.hpp"
 
@@ -78,6 +79,7 @@ Recomputation recompute_records(const Node& node, const RecomputeSettings& setti
     RowSealer sealer{node, false};
     sealer.add_function(fields);
     DryRunner runner{node, text_of(wallet, "id"), &signer, sealer};
+    if (!settings.is_dry_run) settle_open_outcomes(node, signer.key().id());
     // The list does not show what an interrupted run has left in the pool.
     const auto seq = wait_for_pending(node, text_of(wallet, "id"), settings.wait_seconds);
     const auto records =
@@ -109,6 +111,7 @@ Recomputation recompute_records(const Node& node, const RecomputeSettings& setti
         done += part.size();
         if (progress) progress(done, records.size());
     }
+    sender.wait_until_final();
     return result;
 }
 

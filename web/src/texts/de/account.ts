@@ -35,8 +35,8 @@ const texts: AccountTexts = {
     replaced: "Dieser Schlüssel wurde ersetzt. Öffnen Sie Ihre neuere Wallet-Datei.",
     revoked: (day, admins) => `Ihr Wallet wurde am ${day} gesperrt. Fragen Sie ${admins}.`,
     wrongClock: (minutes, isFast) =>
-      `Die Uhr dieses Computers geht ${minutes} Minuten ` +
-      `${isFast ? "vor" : "nach"}. Stellen Sie sie richtig und versuchen Sie es erneut.`,
+      `Die Uhr dieses Computers geht gegenüber dem Server ${minutes} Minuten ` +
+      `${isFast ? "vor" : "nach"}. Stimmt Ihre Uhr, sagen Sie es dem Betreuer des Servers.`,
     usePasskey: "Künftig einen Passkey verwenden, ohne Datei und Passphrase",
     continueAs: (name) => `Weiter als ${name}`,
     orFile: "Oder öffnen Sie eine Wallet-Datei:",

@@ -5,7 +5,10 @@ const texts: AttentionTexts = {
   attention: {
     waiting: (count, written) =>
       `${written} ${count === 1 ? "Eintrag wartet" : "Einträge warten"}.`,
-    refused: (count) => `${count} Ihrer Änderungen ${count === 1 ? "wurde" : "wurden"} abgelehnt`,
+    refused: (count) =>
+      `${count} Ihrer Änderungen ${count === 1 ? "wurde" : "wurden"} nicht gespeichert`,
+    otherResults: (count) =>
+      `${count} Ihrer Änderungen ${count === 1 ? "wurde" : "wurden"} anders gespeichert`,
     approvals: (count) =>
       `${count} ${count === 1 ? "Vorschlag wartet" : "Vorschläge warten"} auf Sie`,
     proposedBy: (names) => `Vorgeschlagen von ${names}.`,

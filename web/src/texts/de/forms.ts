@@ -28,6 +28,7 @@ const texts: FormTexts = {
   sending: {
     kept: "In diesem Tab aufbewahrt. Es wird gesendet, sobald der Server antwortet.",
     again: "Das wird erneut gespeichert. Sie müssen nichts tun.",
+    dropped: "Das ist nicht gespeichert. Unter „Ihre Änderungen“ können Sie es erneut speichern.",
     slow: "Das ist noch nicht endgültig. Die Seite Netzwerk nennt den Grund.",
     proposed: "Es gilt, sobald genug Admins es freigegeben haben.",
     none: "Sie haben noch nichts geändert",

@@ -88,8 +88,9 @@ const texts: InvitationTexts = {
     },
     twoWitnesses: "Mit zwei Zeugen wird nichts endgültig, solange einer ausfällt.",
     missed: (names) => `Kein Kontakt zu ${names}`,
-    missedAdvice: "Änderungen brauchen die Stimmen der Zeugen. Lassen Sie den Knoten starten.",
-    missedLast: "Der nächste Ausfall kann das Netzwerk anhalten. Lassen Sie den Knoten starten.",
+    silent: (names) => `Keine Stimmen von ${names}`,
+    missedAdvice: "Änderungen brauchen die Stimmen der Zeugen. Lassen Sie den Knoten prüfen.",
+    missedLast: "Der nächste Ausfall kann das Netzwerk anhalten. Lassen Sie den Knoten prüfen.",
     next: "Nächster Schritt:",
     steps: {
       start: (names) =>

@@ -71,7 +71,8 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
       "Diese Seite erfährt nicht, ob eine Anfrage abgelehnt wurde. Fragen Sie nach, " +
       "wenn es lange dauert.",
     forgotten: "Ihr Wallet ist wieder verschlossen. Ob Sie aufgenommen sind, zeigt die Anmeldung.",
-    wrongClock: "Die Uhr dieses Computers weicht von der des Knotens ab. Stellen Sie sie richtig.",
+    wrongClock:
+      "Die Uhr dieses Computers weicht von der des Servers ab. Stimmt Ihre Uhr, sagen Sie es dem Betreuer des Servers.",
     question: "Wer darf die Einträge lesen?",
     closed: "Nur Teilnehmer (empfohlen)",
     closedHint: "Ein geschlossenes Netzwerk. Andere erhalten nur verschlüsselte Dateien.",

@@ -33,8 +33,8 @@ const texts = {
     revoked: (day: string, admins: string) =>
       `Your wallet was revoked on ${day}. Ask an admin: ${admins}.`,
     wrongClock: (minutes: number, isFast: boolean) =>
-      `This computer’s clock is ${minutes} ` +
-      `minutes ${isFast ? "fast" : "slow"}. Set it right, then try again.`,
+      `This computer’s clock is ${minutes} minutes ${isFast ? "ahead of" : "behind"} that of the ` +
+      "server. If yours is right, tell the person who runs the server.",
     usePasskey: "Use a passkey next time, without file and passphrase",
     continueAs: (name: string) => `Continue as ${name}`,
     orFile: "Or open a wallet file:",

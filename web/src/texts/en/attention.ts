@@ -7,7 +7,9 @@ const texts = {
     waiting: (count: number, written: string): string =>
       `${written} ${count === 1 ? "record is" : "records are"} waiting.`,
     refused: (count: number): string =>
-      `${count} of your changes ${count === 1 ? "was" : "were"} refused`,
+      `${count} of your changes ${count === 1 ? "was" : "were"} not saved`,
+    otherResults: (count: number): string =>
+      `${count} of your changes ${count === 1 ? "was" : "were"} saved differently`,
     approvals: (count: number): string =>
       `${count} ${count === 1 ? "proposal is" : "proposals are"} waiting for you`,
     proposedBy: (names: string): string => `Proposed by ${names}.`,

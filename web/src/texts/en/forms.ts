@@ -27,6 +27,7 @@ const texts = {
   sending: {
     kept: "Kept in this tab. It is sent as soon as the server answers.",
     again: "This is being saved again. You do not need to do anything.",
+    dropped: "This is not saved. You can save it again under “Your changes”.",
     slow: "This is not final yet. The Network page says why.",
     proposed: "It takes effect when enough admins have approved it.",
     none: "You have not changed anything yet",

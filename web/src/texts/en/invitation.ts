@@ -82,8 +82,9 @@ const texts = {
     },
     twoWitnesses: "With two witnesses, nothing becomes final while either is offline.",
     missed: (names: string) => `No contact with ${names}`,
-    missedAdvice: "Changes need the votes of the witnesses. Ask the operator to start the node.",
-    missedLast: "The next failure can stop the network. Ask the operator to start the node.",
+    silent: (names: string) => `No votes from ${names}`,
+    missedAdvice: "Changes need the votes of the witnesses. Ask the operator to check the node.",
+    missedLast: "The next failure can stop the network. Ask the operator to check the node.",
     next: "Next step:",
     steps: {
       start: (names: string) =>

@@ -43,7 +43,8 @@ const texts = {
       "ask that manager for a new wallet instead.",
     noNews: "This page cannot tell whether a request was declined. If it takes long, ask.",
     forgotten: "The application has locked your wallet. To see whether you were let in, sign in.",
-    wrongClock: "This computer’s clock differs from that of the node. Set it right.",
+    wrongClock:
+      "This computer’s clock differs from that of the server. If yours is right, tell the person who runs the server.",
     question: "Who may read the records?",
     closed: "Only participants (recommended)",
     closedHint: "A closed network. Others get only encrypted files.",
