@@ -50,7 +50,7 @@ admin.see("A wallet has at most 64 KiB.")
 admin.open_wallet(FOLDER / "mailed.jwe", "another passphrase")
 admin.see("This passphrase does not open the wallet.")
 admin.check_accessibility()
-for minutes, text in (-30, "minutes slow"), (30, "minutes fast"):
+for minutes, text in (-30, "minutes behind that of the server"), (30, "minutes ahead of that of the server"):
     set_clock(admin, minutes)
     admin.open_wallet(ANNA.wallet_file)
     admin.see(text)

@@ -3,7 +3,7 @@
 /** @import {Client} from "./client.js" */
 /** @import {Accepted, Action, AttemptStore, SubmitOptions, TokenSigner} from "./types.js" */
 import {canonicalJson, hashText, parseJson, toBytes} from "./encoding.js";
-import {InputError, UnconfirmedError, verify} from "./errors.js";
+import {InputError, LostError, UnconfirmedError, verify} from "./errors.js";
 import {findKnown, findRival, hasExpiredFinally, isUnapplied} from "./rivals.js";
 import {sleep} from "./time.js";
 
@@ -105,6 +105,8 @@ export class AttemptLog {
       const found = await findKnown(this.#client, id);
       if (found && !isUnapplied(found))
         return {id, private: found.private, ...(proposed && {proposed})};
+      if (found?.needs_check && !found.sent_again)
+        throw new LostError(`${found.reason}. Check that, and use a new idempotency key.`);
       if (!attempts.some((own) => own.id === found?.sent_again)) copy ??= found?.sent_again;
     }
     if (copy) throw new UnconfirmedError(copy);

@@ -8,7 +8,7 @@ from typing import Any
 from .arguments import adapt_arguments
 from .attempts import Attempt, AttemptLog
 from .encoding import sha256
-from .errors import ApiError, JotchainError, UnconfirmedError
+from .errors import ApiError, JotchainError, LostError, UnconfirmedError
 from .readers import add_declared_readers, check_readers, check_receiver
 from .repeated_values import omit_repeated_values
 from .schema import READERS
@@ -76,6 +76,8 @@ class Submission:
         for found in filter(None, (self._find_known(attempt["id"]) for attempt in attempts)):
             if found["status"] not in ("dropped", "lost"):
                 return {name: found[name] for name in ("id", "status", "private") if name in found}
+            if found.get("needs_check") and "sent_again" not in found:
+                raise LostError(f"{found['reason']}. Check that, and use a new idempotency key.")
             copies.add(found.get("sent_again"))
         if others := copies - {None, *(attempt["id"] for attempt in attempts)}:
             raise UnconfirmedError(others.pop())

@@ -53,6 +53,7 @@ bool submit_actions(const cli::CommonOptions& common, jose::Signer& signer,
                                                    .block_seconds = options.block_seconds,
                                                    .final_seconds = options.final_seconds,
                                                    .awaits_repair = options.final,
+                                                   .outcome = options.outcome,
                                                    .on_accepted = on_accepted});
     const auto& id = submitted.id;
     if (options.no_wait) {

@@ -7,6 +7,7 @@
 #include "base/json.hpp"
 #include "cli/common_options.hpp"
 #include "client/node.hpp"
+#include "client/submitting/open_outcomes.hpp"
 #include "client/transactions.hpp"
 #include "jose/jws.hpp"
 
@@ -21,7 +22,8 @@ struct WaitOptions {
     int block_seconds = client::kBlockWaitSeconds;  // until it is in a block
     bool final = false;  // report finality on stdout, and wait for it after a repair too
     int final_seconds = client::kFinalWaitSeconds;
-    base::Json::Array shown_warnings = {};  // which the report of a proposal does not repeat
+    base::Json::Array shown_warnings = {};   // which the report of a proposal does not repeat
+    client::OpenOutcome* outcome = nullptr;  // see client::WriteOptions
 };
 
 /// Submits the actions, waits as the options say, and prints the result.  Returns true if they were

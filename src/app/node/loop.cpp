@@ -197,6 +197,7 @@ void Loop::serve() {
     // An abandoned transaction may become valid only on the pinned chain, so it waits for that.
     const auto abandoned = abandoned_file_.ids();
     pending_file_.load([&](engine::TransactionRestored event) {
+        event.needs_check = lost_file_.needs_check(event.token);
         if (event.was_lost || !abandoned.contains({base::sha256(event.token)}))
             restore_transaction(std::move(event));
     });

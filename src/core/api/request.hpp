@@ -28,6 +28,8 @@ struct Caller {
     /// The id of the API key with which the service account `wallet` calls.  It is no secret.
     std::string account_key = {};
     bool is_node_itself = false;  // it has the rights of `api.key`, and no person sees the answer
+    /// A value that the newest block has removed is missing at earlier heights too.
+    bool follows_removals = false;
 };
 
 /// An HTTP request, independent of the server that received it.  A header that the client did not

@@ -104,6 +104,7 @@ struct TransactionRestored {
     bool was_lost = false;
     std::optional<base::Height> height = std::nullopt;  // see LostTransaction::height
     bool is_abandoned = false;  // its chain was left for a pinned one, so its age does not matter
+    bool needs_check = false;   // it was dropped with DependsOnChange
 };
 /// The node has read what View::changed had when it stopped, at start.
 struct ResultsRestored {

@@ -71,8 +71,8 @@ Json read_reply(const http::HttpReply& reply) {
 
 void throw_unconfirmed(const std::string& id, const std::string& why) {
     throw UnknownOutcomeError{why + " Transaction " + id +
-                              " may have applied, or may still apply. Run " + "`jotchain tx " + id +
-                              "` before you submit its actions again."};
+                              " may have applied, or may still apply. `jotchain tx " + id +
+                              "` shows its state."};
 }
 
 Json acceptance_of(const Json& transaction) {

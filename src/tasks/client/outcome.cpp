@@ -14,4 +14,8 @@ Outcome decide_outcome(const base::Json& transaction) {
     return is_applied && flag_of(transaction, "shared") ? Outcome::saved : Outcome::waiting;
 }
 
+bool needs_check(const base::Json& transaction) {
+    return transaction.find("needs_check") != nullptr && transaction.find("sent_again") == nullptr;
+}
+
 }  // namespace client

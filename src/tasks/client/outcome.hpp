@@ -21,4 +21,8 @@ enum class Outcome : std::uint8_t {
 /// `transaction` is the answer to GET /v1/transactions/ID.
 Outcome decide_outcome(const base::Json& transaction);
 
+/// Returns true if the transaction has not applied, and its keys may now be those of other records.
+/// No retry may sign its actions again.
+bool needs_check(const base::Json& transaction);
+
 }  // namespace client

@@ -95,6 +95,7 @@ class Submitter {
             const auto found =
                 excluded_.contains(attempt.id) ? std::nullopt : find_transaction(node_, attempt.id);
             if (!found) continue;
+            if (needs_check(*found)) refuse_unchecked(attempt.id);
             if (const auto outcome = decide_outcome(*found);
                 outcome != Outcome::lost && outcome != Outcome::dropped)
                 return describe(acceptance_of(*found), attempt);
@@ -122,7 +123,11 @@ class Submitter {
     /// or false if that will be known soon.  The attempt may be waiting on another node.
     bool is_excluded(const SignedAttempt& attempt, std::int64_t seq) {
         if (attempt.seq == seq || excluded_.contains(attempt.id)) return true;
-        if (attempt.seq > seq && has_expired_finally(node_, attempt.exp)) return true;
+        if (attempt.seq > seq) {
+            const auto found = find_transaction(node_, attempt.id);
+            if ((found && may_renumber(node_, *found)) || has_expired_finally(node_, attempt.exp))
+                return true;
+        }
         const auto rival = attempt.seq < seq ? find_rival(attempt) : std::nullopt;
         if (rival && flag_of(*rival, "final")) return excluded_.insert(attempt.id).second;
         if (!rival || !has_time())

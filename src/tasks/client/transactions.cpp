@@ -120,8 +120,8 @@ Json wait_for_shared_block(const Node& node, const std::string& id, api::WaitGoa
         throw UnknownOutcomeError{
             "Block " + std::to_string(number_of(found, "height")) +
             " of this node contains transaction " + id + ", but after " + time +
-            " no other member has confirmed that block. Only nodes that run with "
-            "--member, --vote or --mine can do this. See `jotchain status`."};
+            " no other member has confirmed that block. That needs a connected node that runs with "
+            "--member, --vote or --mine. See `jotchain status`."};
     throw UnknownOutcomeError{
         "The transaction is still pending after " + time +
         ", and may still apply. `jotchain status` shows why, and `jotchain tx " + id +
@@ -145,6 +145,18 @@ bool has_expired_finally(const Node& node, std::int64_t exp) {
                                [exp](const Json& block) { return number_of(block, "iat") > exp; });
 }
 
+bool may_renumber(const Node& node, const Json& transaction) {
+    return decide_outcome(transaction) == Outcome::dropped && node.find_api_key().has_value();
+}
+
+void refuse_unchecked(const std::string& id) {
+    throw RefusedError{
+        "The earlier attempt has not applied. A change before it has had another outcome, so a key "
+        "in it may now be that of another record. If its actions are still right, run `jotchain "
+        "resubmit " +
+        id + "`."};
+}
+
 std::int64_t wait_for_pending(const Node& node, const std::string& wallet, int seconds) {
     const auto deadline = node.clock().steady_now() + std::chrono::seconds{seconds};
     for (bool is_first = true;; is_first = false) {
@@ -152,8 +164,9 @@ std::int64_t wait_for_pending(const Node& node, const std::string& wallet, int s
         const auto next = number_of(node.get("/v1/wallets/" + wallet), "next_seq");
         if (next - 1 == (last ? number_of(*last, "seq") : 0)) return next;
         if (node.clock().steady_now() > deadline)
-            throw RefusedError{"Earlier transactions of this wallet are still pending, so the "
-                               "command cannot tell what is missing. `jotchain status` shows why."};
+            throw UnknownOutcomeError{
+                "Earlier transactions of this wallet are still pending, so the "
+                "command cannot tell what is missing. `jotchain status` shows why."};
         if (is_first)
             logging::write_note("note: The command waits for pending transactions of this wallet.");
         node.clock().sleep_for(200ms);

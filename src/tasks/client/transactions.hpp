@@ -72,9 +72,15 @@ std::optional<base::Json> find_transaction(const Node& node, const std::string& 
 /// Returns true if no block can take a token with this `exp` any more.  The time alone does not
 /// show that, because another chain may have an older block with the token.
 bool has_expired_finally(const Node& node, std::int64_t exp);
+/// Returns true if the actions of this transaction may be signed with a lower number, because the
+/// node has dropped it and the one before it.  Honest nodes never take its token back.  Somebody
+/// else's node could pretend the gap to get a second signature.
+bool may_renumber(const Node& node, const base::Json& transaction);
+/// Ends the retry of a transaction that `needs_check`.
+[[noreturn]] void refuse_unchecked(const std::string& id);
 
 /// Waits until the wallet has no pending transaction, and returns its next number.  Throws
-/// RefusedError after this time.
+/// UnknownOutcomeError after this time.
 std::int64_t wait_for_pending(const Node& node, const std::string& wallet, int seconds);
 
 /// Waits until the transaction is in a block that another member has, too.  If no other wallet may

@@ -10,6 +10,7 @@
 #include "api/problems.hpp"
 #include "base/loose_json.hpp"
 #include "client/client.hpp"
+#include "client/errors.hpp"
 #include "client/node_reply.hpp"
 #include "client/outcome.hpp"
 #include "client/sealing.hpp"
@@ -96,8 +97,11 @@ std::optional<Json> Submitter::wait_for_attempts() try {
 
 std::optional<Json> Submitter::exclude_attempts() {
     const auto seq = attempts_.back().seq;
-    if (seq >= request_next_seq()) {
-        if (attempts_.back().exp < call_.views.get()->final->header().iat.seconds)
+    if (const auto next = request_next_seq(); seq >= next) {
+        // If an earlier transaction was dropped too, its number would stay free for a day.
+        const auto found = seq > next ? find_transaction(attempts_.back().id) : std::nullopt;
+        if ((found && client::decide_outcome(*found) == client::Outcome::dropped) ||
+            attempts_.back().exp < call_.views.get()->final->header().iat.seconds)
             attempts_.clear();
         return std::nullopt;
     }
@@ -143,6 +147,11 @@ std::optional<Json> Submitter::find_transaction(const std::string& name) const {
 std::optional<Json> Submitter::wait_until_final(const std::string& name) const {
     auto found = find_transaction(name);
     for (bool is_first = true; found; is_first = false) {
+        if (client::needs_check(*found))
+            throw client::RefusedError{
+                "This write has not applied. A change before it has had another outcome, so a key "
+                "in it may now be that of another record. Check that, and use a new "
+                "Idempotency-Key."};
         if (const auto outcome = client::decide_outcome(*found);
             outcome == client::Outcome::lost || outcome == client::Outcome::dropped)
             return std::nullopt;

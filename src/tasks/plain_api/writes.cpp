@@ -125,7 +125,8 @@ struct FinalWrite {
     }
 };
 
-FinalWrite submit_write(const Call& call, const Json& body, const std::function<Draft()>& make) {
+FinalWrite submit_write(const Call& call, const Json& body,
+                        const std::function<Draft()>& make) try {
     Submitter submitter{call, body};
     // Otherwise the writers of one record would refuse each other's revisions again and again.
     std::optional<Turns::Turn> record_turn;
@@ -137,6 +138,8 @@ FinalWrite submit_write(const Call& call, const Json& body, const std::function<
         return draft;
     });
     return {std::move(transaction), submitter.is_repeat()};
+} catch (const Refusal& refusal) {
+    throw Refusal{confirm_refusal(call, refusal.response)};
 }
 
 /// The write has applied, so the answer is a success even if the record cannot be read any more.

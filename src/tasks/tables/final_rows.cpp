@@ -38,7 +38,10 @@ void wait_for_final_rows(const Node& node, const RowList& rows, int seconds) {
                                    : wait_for_final_transaction(node, id, failure ? 1 : seconds);
             for (auto* row : transactions[id]) row->receipt.height = number_of(found, "height");
         } catch (const RefusedError&) {
-            for (auto* row : transactions[id]) row->receipt = {};
+            for (auto* row : transactions[id]) {
+                row->receipt = {};
+                if (row->status == RowStatus::unchanged) row->set_status(RowStatus::added, "");
+            }
             if (!failure) failure = std::current_exception();
         }
     }

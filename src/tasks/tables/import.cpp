@@ -322,7 +322,6 @@ std::optional<Import::ReasonUse> Import::find_reason_use() const {
 
 void Import::send(jose::Signer& signer, const RowProgress& progress,
                   const std::function<void()>& on_blocks) {
-    settle_open_outcomes(node_, signer.key().id());
     if (const auto use = find_reason_use(); use && use->field->is_required && !sealer_.has_reason())
         throw UsageError{use->action + " needs a reason, so nothing was saved. Pass --reason."};
     // The check compares the arguments with records, so it must not see the readers.  They and a
@@ -337,11 +336,12 @@ void Import::send(jose::Signer& signer, const RowProgress& progress,
     }
     auto unsaved = select_rows(&ImportRow::is_unsaved);
     std::ranges::stable_sort(unsaved, {}, &ImportRow::level);
-    if (unsaved.empty()) {
-        if (on_blocks) on_blocks();
-        return wait_for_final_rows(node_, select_rows([](const auto&) { return true; }),
-                                   settings_.wait_seconds);
-    }
+    if (unsaved.empty() && on_blocks) on_blocks();
+    // An earlier run may have sent these.
+    wait_for_final_rows(node_, select_rows([](const auto&) { return true; }),
+                        settings_.wait_seconds);
+    settle_open_outcomes(node_, signer.key().id());
+    if (unsaved.empty()) return;
     journal_.keep_only(rows_);
     RowSender sender{{node_, settings_.action, columns_.fields().schema(), seq_,
                       settings_.wait_seconds, settings_.prints_warning},

@@ -64,7 +64,8 @@ void Node::save_transactions() {
     const auto add_dropped = [this](bool were_in_blocks) {
         for (const auto& lost : *view_->lost)
             if (lost->height.has_value() == were_in_blocks && !lost->sent_again)
-                saved_transactions_.push_back({lost->token, true, lost->height});
+                saved_transactions_.push_back(
+                    {lost->token, true, lost->height, false, lost->needs_check()});
     };
     add_dropped(true);
     for (auto& token : engine::list_pending_tokens(*view_))

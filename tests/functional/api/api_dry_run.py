@@ -116,7 +116,7 @@ assert attention(bob)["changes"] == []
 assert (count["description"], count["examples"]) == ("Never ends.", [{"n": 5}])
 assert dry_run(carol, {"action": "count", "n": 5})["failure"]["message"] == "out of gas"
 
-# A transaction waits while nobody mines, and is lost when it expires.
+# A transaction waits while nobody mines, and is dropped when it expires.  No final block is younger yet.
 node.kill()
 node.start("--api-rate", 0, mine=False)
 waiting = send(alice, third)
@@ -125,7 +125,7 @@ assert attention(bob)["waiting"] == []
 node.kill(signal.SIGTERM)
 node.start("--api-rate", 4, mine=False, environment=clock_ahead(3_600))
 [lost] = wait_for("the loss", lambda: node.get("/v1/attention", signed_in=True)["refused"])
-assert (lost["id"], lost["status"]) == (waiting, "lost")
+assert (lost["id"], lost["status"]) == (waiting, "dropped")
 
 # Gas limits one request, and processor time limits many.  The operator is still served.
 endless = {"wallet": carol.id, "actions": [{"action": "count", "n": 5}] * 64, "each": True}

@@ -140,6 +140,9 @@ def a_repeat_applies_once(caller, other):
     lost = f"/v1/transactions/{id_of(crash(caller, arrives=False, **resubmitted))}"
     proxy.answers[lost] = 200, json.dumps({"status": "lost", "sent_again": first}).encode()
     assert first in caller.run(proxy.api, fails=True, **resubmitted)
+    # Or its keys may now be those of other records.
+    proxy.answers[lost] = 200, json.dumps({"status": "lost", "needs_check": True, "reason": "another record"}).encode()
+    assert "another record" in caller.run(proxy.api, fails=True, **resubmitted)
 
     assert len(race(caller, other, **task("together"))) == 1
 
@@ -153,7 +156,7 @@ for caller, other in zip(callers, callers[1:] + callers[:1], strict=True):
 
 # A command that loses the node while it waits for the block names the transaction too.
 proxy.intercept = lambda path, _, forward: TIMEOUT if path.startswith("/v1/transactions/") else forward()
-assert "may have applied" in node.cli("submit", json.dumps(pay("waited")), "--json", "--node", proxy.api, code=1)
+assert "may have applied" in node.cli("submit", json.dumps(pay("waited")), "--json", "--node", proxy.api, code=4)
 
 # An import continues after a lost answer.
 proxy.intercept = lambda path, _, forward: (forward(), TIMEOUT)[path == TOKENS]

@@ -60,10 +60,10 @@ assert "in block" in node.cli("submit", course(1), "--node", front.api)
 node.cli("sessions", "--node", front.api)
 assert any(path == "/moved/v1/sessions" and bearer for _, path, bearer in front.requests)
 front.redirects = {"/v1/tokens": (302, "/moved/v1/tokens")}
-assert "does not keep the body" in node.cli("submit", course(2), "--node", front.api, code=1)
+assert "does not keep the body" in node.cli("submit", course(2), "--node", front.api, code=4)
 
 for path, command, code in (("/v1/sessions", ["sessions"], 3), ("/v1/login", ["login"], 3),
-                            ("/v1/tokens", ["submit", course(2)], 1)):
+                            ("/v1/tokens", ["submit", course(2)], 4)):
     front.redirects = {path: (307, other.api + path)}
     assert "not sent to another origin" in node.cli(*command, "--node", front.api, code=code)
 assert not other.requests

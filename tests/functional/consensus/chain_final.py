@@ -68,8 +68,8 @@ for node in (second, third):
     node.kill()
 result = subprocess.run([JOTCHAIN, "submit", "--final", "--wait-final", "12", student(4), "--home",
                          founder.home], env=ENV, timeout=60, capture_output=True, text=True)
-assert result.returncode == 1 and "The transaction is not final after 12 s" in result.stderr, result
-assert "not final yet: 1 of 3 witnesses have voted" in result.stdout.splitlines(), result
+assert result.returncode == 4 and "The transaction is not final after 12 s" in result.stderr, result
+assert "not final yet: 1 of 3 witnesses have voted" in result.stderr.splitlines(), result
 listener.kill()
 for node in (second, third):
     node.start(link=founder.magnet)

@@ -21,7 +21,7 @@ def submit(node, number, *arguments):
 
 # No other node accepts the block with this transaction.
 result = submit(second, 1, "--wait", "5")
-assert result.returncode == 1 and "in block" not in result.stdout, result
+assert result.returncode == 4 and "in block" not in result.stdout, result
 
 numbers = itertools.count(10)
 

@@ -24,7 +24,8 @@ wait_for("the limit", lambda: "This node accepts no transactions" in str(founder
 refusal = submit_courses()
 assert (refusal["status"], refusal["name"]) == (503, "finality_stalled"), refusal
 assert "Too many changes are not final" in founder.cli("submit", course(999), code=1)
-founder.cli("roles", "alice", "--give", "teacher")
+give = {"action": "set_roles", "wallet": clerk.id, "give": ["teacher"], "take": []}
+founder.cli("submit", "--no-wait", json.dumps(give))
 
 witness.start("--vote", link=founder.magnet, mine=False)
 wait_for("the votes", lambda: not founder.status()["advice"])

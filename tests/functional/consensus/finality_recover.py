@@ -24,7 +24,8 @@ def timeout():
 
 
 # After some blocks, the node names the witness.  The only witness that is left cannot lose the role.
-founder.cli("submit", student(2))
+# The repair does not wait for this open outcome.
+founder.cli("submit", student(2), "--wait-final", 1, code=4)
 final = founder.status()["finality"]["final"]["height"]
 wait_for("some blocks", lambda: founder.status()["height"] > final + 16, 40)
 output = founder.cli("finality", "recover", "lost")

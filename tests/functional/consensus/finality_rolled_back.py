@@ -66,5 +66,5 @@ wait_for("the name", lambda: witness.status()["private"]["is_current"])
 assert json.loads(witness.cli("state", "students", "S001"))["name"] == "Zoë"
 wait_for_same_head([witness, peer])
 wait_for("the end of the list", lambda: not (witness.home / "abandoned.txt").exists())
-assert "No transaction of this wallet is lost" in witness.cli("resubmit")
+assert "No transaction of this wallet is dropped or lost" in witness.cli("resubmit")
 assert "two final chains" not in str(witness.status()["advice"] + peer.status()["advice"])

@@ -1,5 +1,6 @@
 """Finality stands still in the usual register, because one of its two witnesses is off.  No command and no answer of
 the plain API then passes off a write as saved."""
+import itertools
 import json
 import pathlib
 import re
@@ -34,9 +35,9 @@ class Stall:
         self.witness.start(port=self.witness.port)
         wait_until_idle([self.node, self.witness])
 
-    def read(self, path):
-        status, body = fetch(f"{self.node.api}/v1/tables/{path}", retries=0,
-                             headers={"Authorization": f"Bearer {self.account.key}"})
+    def read(self, path, method=None, **headers):
+        headers |= {"Authorization": f"Bearer {self.account.key}", "Content-Type": "application/json"}
+        status, body = fetch(f"{self.node.api}/v1/tables/{path}", method and b"{}", headers, 0, method)
         return status, json.loads(body)
 
     def count_payments(self):
@@ -58,10 +59,34 @@ def test_a_retry_after_an_unknown_outcome_books_once(stall):
     for command in pay(1), pay(2), ("roles", "Hill", "--give", "clerk"), ("recompute", "members"):
         assert f"Transaction {first} of an earlier command" in node.cli(*command, code=4)
     stall.end()
+    node.cli(*pay(2))
     assert node.cli(*pay(1)).startswith(f"accepted {first}\nin block")
-    assert stall.count_payments() == stall.payments + 1
-    assert first not in node.cli(*pay(1))
     assert stall.count_payments() == stall.payments + 2
+    assert first not in node.cli(*pay(1))
+    assert stall.count_payments() == stall.payments + 3
+
+
+def test_a_retry_of_a_correction_keeps_what_was_changed_since(stall):
+    correction = "submit", "update_member", "id=M001", "reason=Moved"
+    stall.node.cli(*correction, "city=Mine", *SOON, code=4)
+    stall.end()
+    stall.node.cli(*correction, "city=Later")
+    stall.node.cli(*correction, "city=Mine")
+    assert stall.read("members/M001")[1]["city"] == "Later"
+
+
+def test_a_retry_of_a_list_continues_where_it_was_interrupted(stall):
+    stall.end()
+    payment = {"action": "create_payment", "record": {"member": "M001", "paid": "2025-03-17T10:00:00Z", "amount": "1"}}
+    command = "submit", json.dumps([{"actions": [payment]}] * 30)
+    with subprocess.Popen([JOTCHAIN, *command, "--home", stall.node.home], env=stall.node.env,
+                          stdout=subprocess.PIPE) as killed:
+        accepted = (line for line in killed.stdout if line.startswith(b"accepted"))
+        assert len(list(itertools.islice(accepted, 3))) == 3
+        killed.kill()
+    wait_until_idle([stall.node, stall.witness])
+    stall.node.cli(*command)
+    assert stall.count_payments() == stall.payments + 30
 
 
 def test_an_open_outcome_stops_no_command_that_is_safe_or_repairs_finality(stall):
@@ -79,7 +104,9 @@ def test_an_open_outcome_stops_no_command_that_is_safe_or_repairs_finality(stall
 def test_an_import_succeeds_only_when_its_rows_are_final(stall):
     pathlib.Path("paid.csv").write_text("member,paid,amount\nM001,2025-03-17T10:00:00Z,7\n")
     command = "import", "paid.csv", "--action", "payments", "--add-unnumbered", "--yes", "--wait", 3
-    assert "not final" in stall.node.cli(*command, code=4)
+    for _ in range(2):
+        stall.node.cli(*command, code=4)
+        assert "unconfirmed" in pathlib.Path("paid.result.csv").read_text()
     assert "signed nothing" in stall.node.cli(*pay(1), code=4)
     stall.end()
     stall.node.cli(*command)
@@ -99,7 +126,10 @@ def test_the_plain_api_answers_only_with_final_data(stall):
     assert (status, refusal["code"]) == (503, "read_not_final")
     assert stall.read("members?sort=city&at=newest")[0] == 200
     assert stall.read("members?sort=nothing")[0] == 400
+    stale = {"If-Match": str(stall.read("members/M001")[1]["revision"])}
+    assert stall.read("members/M001", "PATCH", **stale)[1]["code"] == "read_not_final"
     stall.end()
+    assert stall.read("members/M001", "PATCH", **stale)[0] == 412
     assert stall.read("members?where.city=Unfinal")[1]["total"] == 1
 
 

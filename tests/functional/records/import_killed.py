@@ -49,7 +49,7 @@ with subprocess.Popen([*payments.command, "--yes"], env=ENV, stdout=subprocess.D
     finally:
         process.kill()
 assert {row["result"] for row in payments.results()} == {"unconfirmed"}
-assert "still pending" in payments.run("--yes", "--wait", "1", code=1).stderr
+assert "still pending" in payments.run("--yes", "--wait", "1", code=4).stderr
 assert node.status()["pending"] == 3
 
 # The journal also names a transaction that never arrived, and ends in the middle of a line.

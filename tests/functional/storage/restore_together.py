@@ -18,7 +18,6 @@ for node in others[:2]:
 for node in others[:2]:
     peers = (f"--peer=127.0.0.1:{peer.port}" for peer in nodes if peer is not node)
     node.start("--vote", *peers, mine=False, port=node.port)
-founder.cli("submit", course(2))
-height = founder.status()["height"]
-wait_for("finality", lambda: founder.status()["finality"]["final"]["height"] >= height)
+sent = founder.cli("submit", "--no-wait", course(2)).split()[-1]
+wait_for("finality", lambda: founder.get(f"/v1/transactions/{sent}")["final"])
 assert all(node.status()["finality"]["evidence"] == [] for node in nodes)

@@ -16,7 +16,7 @@ import {otherResults, unsavedChanges} from "../state/open_questions";
 import {inbox, showWaiting, waitingViews} from "../state/waiting";
 import {t} from "../texts";
 import "../texts/en/attention";
-import {formatList, labelOfView} from "../texts/format";
+import {asSentence, formatList, labelOfView} from "../texts/format";
 import {Button, Icon} from "../ui/basics";
 
 function* listNetworkTasks(): Generator<Task> {

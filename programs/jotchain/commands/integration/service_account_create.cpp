@@ -38,9 +38,10 @@ void create_service_account(const ServiceAccountCreateOptions& options) {
                                                {"roles", signed_roles},
                                                {"token", text_of(action, "token")}}));
     } catch (const UnknownOutcomeError& error) {
-        throw UnknownOutcomeError{std::string{error.what()} +
-                                  "\nIf it applies, give the account a key with `jotchain "
-                                  "service-account add-key`."};
+        throw UnknownOutcomeError{
+            std::string{error.what()} +
+            "\nIf the account exists afterwards, give it a key with `jotchain "
+            "service-account add-key`."};
     } catch (const RefusedError& error) {
         throw RefusedError{std::string{error.what()} +
                            "\nThe account is not complete. Run `jotchain service-account remove`, "

@@ -393,7 +393,7 @@ void print_status(const Json& status, const std::vector<std::string>& sites) {
     for (const char* name = "survival"; const auto& line : describe_survival(status))
         print_row(std::exchange(name, ""), line);
     print_row("pending", count(number_of(status, "pending"), "transaction"));
-    for (const auto& line : describe_lost(status)) print_row("lost", line);
+    for (const auto& line : describe_lost(status)) print_row("dropped", line);
     if (const auto open = number_of(status, "open_changes"); open > 0)
         print_row("changes", fmt::format("{} open; `jotchain proposals` shows the details", open));
     for (const char* name = "private"; const auto& line : describe_private_values(status))

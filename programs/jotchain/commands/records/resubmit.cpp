@@ -40,7 +40,7 @@ void print_block_of(const cli::CommonOptions& common, const Node& node, const st
 }
 
 void print_nothing_lost(const cli::CommonOptions& common) {
-    if (!common.json) print("No transaction of this wallet is lost.");
+    if (!common.json) print("No transaction of this wallet is dropped or lost.");
 }
 
 void resubmit(const ResubmitOptions& options) {

@@ -10,6 +10,7 @@
 #include "client/private_values.hpp"
 #include "client/sealing.hpp"
 #include "client/submitting/erasure_effects.hpp"
+#include "client/submitting/open_outcomes.hpp"
 #include "client/submitting/repeated_values.hpp"
 #include "client/submitting/transaction_list.hpp"
 #include "client/user_files.hpp"
@@ -107,7 +108,8 @@ void submit(const SubmitOptions& options) {
     for (const auto& key : options.keys) AttemptLog::check_key(key);
     std::optional<tables::PartialUpdate> update;
     FileArguments files{options.dry_run};
-    TransactionList transactions{read_actions(options, update, files)};
+    const auto typed = read_actions(options, update, files);
+    TransactionList transactions{typed};
     if (options.dry_run && !options.keys.empty())
         throw UsageError{
             "A dry run does not look for earlier attempts. Leave out --idempotency-key."};
@@ -137,11 +139,20 @@ void submit(const SubmitOptions& options) {
             print_error("note: A dry run executes the whole list as one transaction.");
         return show_dry_run(options.common, *signer, transactions.join_for_dry_run());
     }
+    // The completed actions have the present revision, in which a retry can differ.
+    OpenOutcome outcome{
+        node, signer->key().id(),
+        Json::object({{"actions", typed},
+                      {"blank", update ? Json::Array(update->blank.begin(), update->blank.end())
+                                       : Json::Array{}}})};
+    auto wait = options.wait;
+    wait.outcome = &outcome;
     const auto send = [&](Json::Array actions, const std::string& key) {
         for (Json& action : actions) action = files.upload(options.common.node(), *signer, action);
-        return submit_actions(options.common, *signer, std::move(actions), options.wait, key);
+        return submit_actions(options.common, *signer, std::move(actions), wait, key);
     };
     transactions.send_each(options.keys.empty() ? "" : options.keys.front(), send);
+    outcome.close();
 }
 
 }  // namespace

@@ -360,6 +360,7 @@ struct Dispatcher::Impl {
         auto notes = request.caller.reads;
         if (auto refusal = callers.identify(request)) return respond(std::move(*refusal));
         request.caller.reads = std::move(notes);
+        request.caller.follows_removals = true;
         dispatch_and_wait(request, respond);
     }
 

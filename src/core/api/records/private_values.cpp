@@ -143,6 +143,7 @@ std::optional<Response> refuse_without_private_values(const engine::View& view) 
 PrivateReader::PrivateReader(const engine::View& view, const Caller& caller, std::string collection,
                              Queries* queries, const std::optional<base::WalletId>& person)
     : view_{view},
+      follows_removals_{caller.follows_removals},
       reads_{caller.reads},
       collection_{std::move(collection)},
       rights_{view, caller, collection_, queries, person} {
@@ -333,7 +334,8 @@ PrivateItem PrivateReader::read_stored(const ledger::RecordKey& key,
     if (!opens(key, *value)) {
         item = withhold(*value);
     } else if (value->is_removed_at(view_.tip->header().iat)) {
-        if (const auto stored = find_stored(view_, *id, value->transaction))
+        if (const auto stored = find_stored(view_, *id, value->transaction);
+            stored && !follows_removals_)
             item.disclosure = values.read(*stored).value_or("");
         if (!item.has_value()) item.details.set("missing", "deleted");
     } else {

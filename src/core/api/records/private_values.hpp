@@ -119,6 +119,7 @@ class PrivateReader {
     bool note_if_earlier(LastRecord& record, const WantedValue& value) const;
 
     const engine::View& view_;
+    bool follows_removals_ = false;  // see Caller
     std::shared_ptr<ReadNotes> reads_;
     std::string collection_;
     ReadRights rights_;

@@ -43,6 +43,7 @@ struct LostTransaction {
     base::Time exp = {};
     base::Hash plain_actions = actions;  // the same with the private values that this node has
 
+    [[nodiscard]] bool needs_check() const { return std::holds_alternative<DependsOnChange>(why); }
     /// Returns true if no block after this final one can contain the transaction.
     [[nodiscard]] bool is_lost(const chain::ValidBlock& final) const;
 };

@@ -203,7 +203,9 @@ Pool::Attempt Pool::attempt(const ledger::VerifiedTx& tx, base::Time now,
     if (sender) ledger::put_last_seq(changes, *sender, {tx->seq - 1, tip_->height().value});
     ++executions_;
     allow_for(tx->iat, now);
-    auto receipt = ledger::apply_tx(tx, next_block_context(now), changes, cache);
+    auto context = next_block_context(now);
+    if (sender) context.time = std::min(context.time, base::Time{tx->exp.seconds - 1});
+    auto receipt = ledger::apply_tx(tx, context, changes, cache);
     return {std::move(receipt), recorder.take_reads(), std::move(changes).take_diff()};
 }
 
@@ -452,7 +454,8 @@ std::optional<RemovalReason> Pool::find_obstacle(const PendingTransaction& trans
                                                  ledger::ValidationCache& cache) {
     const auto& sender = transaction.wallet;
     const auto tx = ledger::verify_tx(transaction.token, transaction.id, tip_->state, cache);
-    if (!tx || (*tx)->seq <= ledger::last_seq(*state_, sender).seq) return std::nullopt;
+    if (!tx) return std::nullopt;
+    // Even one that cannot return needs this check, because its sender may sign it again.
     auto result = attempt(*tx, now, cache, sender);
     const auto is_mistaken = [&](const auto& record) {
         return missing.is_mistaken(sender, record.first, *state_);
@@ -460,10 +463,12 @@ std::optional<RemovalReason> Pool::find_obstacle(const PendingTransaction& trans
     if (result.is_applied() && (std::ranges::any_of(result.reads, is_mistaken) ||
                                 std::ranges::any_of(result.writes, is_mistaken)))
         return DependsOnChange{};
-    if (!missing.has_dropped(sender)) return std::nullopt;
+    if (!missing.has_dropped(sender) || (*tx)->seq <= ledger::last_seq(*state_, sender).seq ||
+        (*tx)->exp < next_block_context(now).time)
+        return std::nullopt;
     if (!result.receipt) return result.receipt.error();
     if (!result.is_applied()) return std::move(*result.receipt);
-    return Refusal{Fault::seq_gap, "an earlier transaction of this wallet was dropped"};
+    return Refusal{Fault::seq_gap, kFollowsDropped};
 }
 
 void Pool::take_back(Arrival old, Rebuild& progress, base::Time now,

@@ -39,6 +39,8 @@ inline constexpr std::size_t kDeferFromSize = 32;
 /// The limit for the deferred tokens of one account: see `account_of`.
 inline constexpr std::size_t kDeferredBytesMax = 128 << 10;
 
+inline constexpr const char* kFollowsDropped = "an earlier transaction of this wallet was dropped";
+
 /// A transaction of a block that has left the chain.
 struct RevertedTransaction {
     const std::string& token;
@@ -207,7 +209,7 @@ class Pool {
     Outcome insert(std::string_view token, const base::EntryId& id, base::Time now,
                    ledger::ValidationCache& cache, Source source, const Condition& condition = {},
                    const OnKept& on_kept = {});
-    /// With `sender`, it executes the transaction as if its number were the next one.
+    /// With `sender`, it executes the transaction as if it had the next number, and time left.
     Attempt attempt(const ledger::VerifiedTx& tx, base::Time now, ledger::ValidationCache& cache,
                     const std::optional<base::WalletId>& sender = std::nullopt);
     /// Adds the changes of an attempt that has a receipt to `state_`.

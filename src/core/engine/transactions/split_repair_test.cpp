@@ -173,6 +173,18 @@ TEST_F(SplitRepair, the_successors_of_a_replaced_transaction_do_not_apply_by_the
     EXPECT_EQ(read_ticket("T2", "author"), "");
 }
 
+TEST_F(SplitRepair, a_correction_needs_a_check_although_its_number_is_used) {
+    submit(kStrong, "bob", add_ticket("elsewhere"));
+    submit(kStrong, "bob", add_ticket("elsewhere"));
+    seqs["bob"] = 0;
+    submit(kWeak, "bob", add_ticket("bob"));
+    const auto correction = submit(kWeak, "bob", remark_on("T1", "of bob"));
+    mine_both_sides();
+    repair();
+    ASSERT_NE(find_dropped(correction), nullptr);
+    EXPECT_TRUE(find_dropped(correction)->needs_check());
+}
+
 TEST_F(SplitRepair, a_restart_does_not_revive_a_dropped_transaction) {
     const auto token = sign("bob", add_ticket("bob"));
     nodes.handle(kWeak, TransactionRestored{token, true});

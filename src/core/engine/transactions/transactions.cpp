@@ -171,9 +171,13 @@ void Transactions::on(const TransactionRestored& event) {
 }
 
 std::optional<RemovalReason> Transactions::take_restored(const TransactionRestored& event) {
+    if (event.needs_check) return DependsOnChange{};
     // The sender may have been told, and may have entered the change again.
-    if (event.was_lost && !event.is_abandoned)
-        return pool_.explain_dropped(event.token, now_, cache_);
+    if (event.was_lost && !event.is_abandoned) {
+        auto why = pool_.explain_dropped(event.token, now_, cache_);
+        if (!std::holds_alternative<DependsOnChange>(why)) return why;
+        return Refusal{base::Fault::seq_gap, kFollowsDropped};
+    }
     if (!event.is_abandoned) return pool_.restore(event.token, now_, cache_);
     auto outcome = pool_.add(event.token, now_, cache_);
     if (auto* refusal = std::get_if<Refusal>(&outcome)) return std::move(*refusal);

@@ -8,6 +8,7 @@
 #include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/outcome.hpp"
 #include "client/private_values.hpp"
 #include "client/sign_in.hpp"
 #include "client/transactions.hpp"
@@ -61,13 +62,13 @@ Submission submit_again(const Node& node, jose::Signer& signer, const std::strin
             "This is not your data directory's node. It says that these actions were lost: " +
             base::write_json(tx->actions) +
             ". If you want them applied now, pass this id to `jotchain resubmit`."};
-    if (!is_chosen && found.find("needs_check") != nullptr)
+    if (!is_chosen && needs_check(found))
         throw RefusedError{text_of(found, "reason") + ": " + base::write_json(tx->actions) +
                            ". If these actions are still right, pass this id to `jotchain "
                            "resubmit`."};
     const auto next = number_of(wallet, "next_seq");
     const bool expired = tx->exp < node.clock().now();
-    if (status == "dropped" && tx->seq > next)
+    if (status == "dropped" && tx->seq > next && !may_renumber(node, found))
         throw RefusedError{
             "This transaction is still valid, but before it the network expects transaction "
             "number " +
@@ -82,7 +83,7 @@ Submission submit_again(const Node& node, jose::Signer& signer, const std::strin
     if (status == "dropped" && tx->seq < next)
         throw RefusedError{"Another transaction has its number, but is not final. Until it is, "
                            "this one can still apply. `jotchain status` shows what delays that."};
-    const bool valid = status == "dropped" && !expired;
+    const bool valid = status == "dropped" && !expired && tx->seq == next;
     std::vector<contract::Disclosure> disclosures;
     if (has_digests(tx->actions)) disclosures = request_lost_disclosures(node, signer, id);
     try {

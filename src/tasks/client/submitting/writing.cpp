@@ -8,7 +8,6 @@
 #include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
-#include "client/submitting/open_outcomes.hpp"
 #include "log/notes.hpp"
 
 namespace client {
@@ -60,9 +59,10 @@ Written write_actions(jose::Signer& signer, const Node& node, std::vector<Json> 
                        .may_propose = options.may_propose};
     const bool is_repair = !options.no_wait && repair_finality(node, actions);
     const bool awaits_finality = !options.no_wait && (!is_repair || options.awaits_repair);
+    OpenOutcome own_outcome{node, signer.key().id(), Json(actions)};
+    auto& outcome = options.outcome != nullptr ? *options.outcome : own_outcome;
     if (!options.no_wait && !is_repair && options.idempotency_key.empty())
-        how.earlier = settle_open_outcomes(node, signer.key().id(), actions);
-    OpenOutcome outcome{node, signer.key().id(), actions};
+        how.earlier = outcome.begin_transaction();
     if (awaits_finality) how.on_signed = std::bind_front(&OpenOutcome::record, &outcome);
     try {
         Written written{sign_and_submit(signer, node, std::move(actions), how), {}};
@@ -74,10 +74,12 @@ Written write_actions(jose::Signer& signer, const Node& node, std::vector<Json> 
         if (!flag_of(found, "final"))
             logging::write_note("note: The change is in a block that is not final yet. `jotchain "
                                 "status` shows the progress.");
-        outcome.close();
+        own_outcome.close();
         return written;
-    } catch (const UnknownOutcomeError&) {
-        throw;
+    } catch (const UnknownOutcomeError& error) {
+        if (!awaits_finality || is_repair) throw;
+        throw UnknownOutcomeError{std::string{error.what()} +
+                                  " Running the same command again is safe."};
     } catch (const RefusedError&) {
         outcome.close();
         throw;

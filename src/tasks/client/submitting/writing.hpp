@@ -7,6 +7,7 @@
 
 #include "base/json.hpp"
 #include "client/node.hpp"
+#include "client/submitting/open_outcomes.hpp"
 #include "client/transactions.hpp"
 #include "jose/jws.hpp"
 
@@ -20,6 +21,9 @@ struct WriteOptions {
     int block_seconds = kBlockWaitSeconds;
     int final_seconds = kFinalWaitSeconds;
     bool awaits_repair = false;  // wait for finality even if the actions repair it
+    /// A command that has several transactions, or derives its actions from records, passes its own
+    /// outcome, and closes it after its last transaction.
+    OpenOutcome* outcome = nullptr;
     std::function<void(const Submission&)> on_accepted = {};
 };
 
