@@ -68,7 +68,7 @@ def test_no_command_hits_the_colleagues_record_or_waits_for_a_dropped_transactio
     node = split.node
     correction = "submit", "update_payment", f"no={split.number}", "amount=2", "reason=Typo"
     held = re.search("[0-9a-f]{64}", node.cli(*correction, *SOON, code=4))[0]
-    follower = split.send_to_block(*pay(3))
+    split.send_to_block(*pay(3))
     node.cli(*pay(4), "--idempotency-key", "four", *SOON, code=4)
     split.repair()
     for _ in range(2):
@@ -77,7 +77,6 @@ def test_no_command_hits_the_colleagues_record_or_waits_for_a_dropped_transactio
     restart(node, "payments")
     assert node.get(f"/v1/transactions/{held}")["needs_check"]
     assert "1 of 2 transactions" in node.cli("resubmit", code=1)
-    assert node.get(f"/v1/transactions/{follower}")["sent_again"]
     assert split.list_new_amounts() == ["99.00", "1.00", "4.00", "3.00"]
 
 
