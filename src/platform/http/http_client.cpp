@@ -175,8 +175,7 @@ class HttpTransfer {
     /// Returns nullopt if nothing was sent to the server.
     std::optional<CURLcode> perform_through_proxy() {
         if (!follows_proxy_variables || is_loopback_host(url_.host())) return std::nullopt;
-        set_proxy_options([this](CURLoption option, auto value) { set(option, value); });
-        const auto result = curl_easy_perform(curl_.get());
+        const auto result = perform_outside(curl_.get());
         if (has_connected_) return result;
         proxy_problem_ = describe_proxy_refusal(curl_.get());
         if (proxy_problem_.empty())

@@ -7,6 +7,7 @@
 #include <memory>
 #include <stop_token>
 #include <string>
+#include <string_view>
 
 #include "http/http_client.hpp"
 #include "os/authorities.hpp"
@@ -47,12 +48,38 @@ inline std::string read_https_proxy() {
 }
 inline bool has_https_proxy() { return !read_https_proxy().empty(); }
 
-/// Lets libcurl choose how to log in to a proxy, and trust one with TLS as it trusts a server.
-template <class Set>
-void set_proxy_options(const Set& set) {
-    set(CURLOPT_PROXYAUTH, CURLAUTH_ANY);
-    if (const char* file = read_variable("SSL_CERT_FILE")) set(CURLOPT_PROXY_CAINFO, file);
-    if (const char* folder = read_variable("SSL_CERT_DIR")) set(CURLOPT_PROXY_CAPATH, folder);
+inline constexpr long kBasicLogin = CURLAUTH_BASIC;
+inline constexpr long kHashedLogins = CURLAUTH_DIGEST | CURLAUTH_NTLM;
+
+/// Returns those of these schemes that the proxy has asked for, if it has refused the last
+/// transfer.
+inline long read_proxy_logins(CURL* curl) {
+    long status = 0;
+    long offered = 0;
+    curl_easy_getinfo(curl, CURLINFO_HTTP_CONNECTCODE, &status);
+    curl_easy_getinfo(curl, CURLINFO_PROXYAUTH_AVAIL, &offered);
+    return status == 407 ? offered & (kBasicLogin | kHashedLogins) : 0;
+}
+
+/// Runs a transfer that may pass a proxy.  It trusts a proxy with TLS as it trusts a server.
+///
+/// The proxy of an HTTPS transfer gets the password in plain only if it offers no better scheme.
+/// libcurl would send that on the same connection, on which some proxies answer nothing more.
+inline CURLcode perform_outside(CURL* curl) {
+    if (const char* file = read_variable("SSL_CERT_FILE"))
+        curl_easy_setopt(curl, CURLOPT_PROXY_CAINFO, file);
+    if (const char* folder = read_variable("SSL_CERT_DIR"))
+        curl_easy_setopt(curl, CURLOPT_PROXY_CAPATH, folder);
+    const auto perform = [curl](long schemes) {
+        curl_easy_setopt(curl, CURLOPT_PROXYAUTH, schemes);
+        return curl_easy_perform(curl);
+    };
+    const char* url = nullptr;
+    curl_easy_getinfo(curl, CURLINFO_EFFECTIVE_URL, &url);
+    if (url == nullptr || !std::string_view{url}.starts_with("https:")) return perform(kBasicLogin);
+    const auto result = perform(kHashedLogins);
+    const bool wants_basic = result != CURLE_OK && read_proxy_logins(curl) == kBasicLogin;
+    return wants_basic ? perform(kBasicLogin) : result;
 }
 
 /// Returns an empty text unless a proxy has refused the last transfer.
@@ -62,10 +89,7 @@ inline std::string describe_proxy_refusal(CURL* curl) {
     if (status < 300) return {};
     const auto text = "The proxy answers with the HTTP status " + std::to_string(status) + '.';
     if (status != 401 && status != 407) return text;
-    long offered = 0;
-    curl_easy_getinfo(curl, CURLINFO_PROXYAUTH_AVAIL, &offered);
-    constexpr long kWithPassword = CURLAUTH_BASIC | CURLAUTH_DIGEST | CURLAUTH_NTLM;
-    if (status == 407 && (offered & kWithPassword) == 0)
+    if (status == 407 && read_proxy_logins(curl) == 0)
         return text + " It takes no password by Basic, Digest or NTLM. Ask its operator to let "
                       "this machine pass.";
     return text + " Check the name and the password in https_proxy.";
@@ -90,7 +114,6 @@ class OutsideOptions {
         const auto& set = *this;
         if (const char* file = read_variable("SSL_CERT_FILE")) set(CURLOPT_CAINFO, file);
         if (const char* folder = read_variable("SSL_CERT_DIR")) set(CURLOPT_CAPATH, folder);
-        set_proxy_options(set);
         set(CURLOPT_NOSIGNAL, 1L);
         set(CURLOPT_XFERINFOFUNCTION, &abort_if_stopped);
         set(CURLOPT_XFERINFODATA, &stop);

@@ -77,7 +77,7 @@ OutsideConnection::Reply OutsideConnection::send(const HttpBody* body,
     }
     set(CURLOPT_WRITEFUNCTION, &append_outside_reply);
     set(CURLOPT_WRITEDATA, &received);
-    const auto result = curl_easy_perform(curl_.get());
+    const auto result = perform_outside(curl_.get());
     if (result == CURLE_WRITE_ERROR)
         throw ConnectionError{"Its answer has not ended after 16 MiB."};
     if (result != CURLE_OK) throw ConnectionError{describe_transfer_error(curl_.get(), result)};

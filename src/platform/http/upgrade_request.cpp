@@ -127,7 +127,7 @@ std::unique_ptr<Line> connect_line(const UpgradeRequest& request, const std::sto
         set(CURLOPT_USERAGENT, "jotchain");
         set(CURLOPT_OPENSOCKETFUNCTION, &AddressCheck::open_socket);
         set(CURLOPT_OPENSOCKETDATA, &check);
-        const auto result = curl_easy_perform(curl.get());
+        const auto result = perform_outside(curl.get());
         if (result != CURLE_OK && check.has_refused) throw AddressRefused{};
         if (result != CURLE_OK) throw ConnectionError{describe_transfer_error(curl.get(), result)};
     }

@@ -218,7 +218,8 @@ Scenario writing_in_splits_scenario() {
             "clerks at 4 witnesses go on writing in splits, with conflicts, restarts and retries",
             {0, 1, 2, 3},
             genesis,
-            write_in_splits};
+            write_in_splits,
+            true};
 }
 
 }  // namespace sim

@@ -1,5 +1,5 @@
 """A program gets the final receipt with one request, and the commands return when their change is final.  If finality
-is late, both return the present state."""
+is late, the request returns the present state, and the commands an unknown outcome."""
 import concurrent.futures
 import hashlib
 import itertools
@@ -41,23 +41,17 @@ def is_final_on_both_nodes():
     return answer["final"] and other.get("final") and answer["receipt"] == other["receipt"]
 
 
-def submit_course():
-    """Returns whether the command says that the transaction is final."""
-    result = subprocess.run([JOTCHAIN, "submit", course(next(numbers)), "--home", founder.home], env=ENV, check=True,
-                            capture_output=True, text=True, timeout=300)
-    assert "in block" in result.stdout and "final" not in result.stdout, result
-    return "final after" in result.stderr
-
-
-def import_course():
+def import_course(code=0):
     file = FOLDER / "courses.csv"
     file.write_text(f"id,name,department\nC{next(numbers):03},Art,Art\n")
-    return founder.cli("import", file, "--action", "add_course", "--yes")
+    return founder.cli("import", file, "--action", "add_course", "--yes", code=code)
 
 
 wait_for("a final receipt", is_final_on_both_nodes)
-wait_for("`submit` to return when final", submit_course)
-wait_for("`import` to return when final", lambda: "The rows are final after" in import_course())
+result = subprocess.run([JOTCHAIN, "submit", course(next(numbers)), "--home", founder.home], env=ENV, check=True,
+                        capture_output=True, text=True, timeout=300)
+assert "in block" in result.stdout and "final" not in result.stdout and "final after" in result.stderr, result
+assert "The rows are final after" in import_course()
 client = client_of(founder)
 answer = client.submit_and_follow(json.loads(course(next(numbers))), wallet=alice)
 assert answer["final"] and answer["receipt"]["status"] == 0, answer
@@ -78,9 +72,8 @@ assert request(founder, "/v1/tokens?wait=final", "no token")[0] == 400
 wait_for("two voters", lambda: founder.cli("submit", course(next(numbers))) and
          founder.status()["finality"]["voters"] == 2)
 witness.kill()
-assert not submit_course()
-output = import_course()
-assert "The rows are in blocks" in output and "final" not in output, output
+assert "not final after 1 s" in founder.cli("submit", course(next(numbers)), "--wait-final", 1, code=4)
+assert "signed nothing" in import_course(code=4)
 transaction, body = sign(course(next(numbers)))
 status, answer = request(founder, "/v1/tokens?wait=final&timeout=1", body)
 assert status == 200 and not answer["final"], answer

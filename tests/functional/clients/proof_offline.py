@@ -10,8 +10,9 @@ from harness import ENV, FOLDER, JOTCHAIN, Node, claims_of, create_network, jotc
 ivo = Node("ivo")
 node = create_network("test", 1, *ivo.new_wallet("witness"))[0].start("--alone")
 before = node.status()["height"]
-transaction = json.loads(node.cli("submit", student(1), "--json"))
-height = transaction["height"]
+sent = node.cli("submit", student(1), "--no-wait").split()[-1]
+height = wait_for("its block", lambda: node.get(f"/v1/transactions/{sent}").get("height"))
+transaction = node.get(f"/v1/transactions/{sent}")
 
 # The last final block does not contain the record yet.  Nobody gets a proof that it does not exist by mistake.
 assert "students/S001 exists, but it is not final yet" in node.cli("proof", "students/S001", code=1)

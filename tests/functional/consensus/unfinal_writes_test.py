@@ -56,7 +56,7 @@ def stall(usual_register):
 def test_a_retry_after_an_unknown_outcome_books_once(stall):
     node = stall.node
     first = re.search("[0-9a-f]{64}", node.cli(*pay(1), *SOON, code=4))[0]
-    for command in pay(1), pay(2), ("roles", "Hill", "--give", "clerk"), ("recompute", "members"):
+    for command in (*pay(1), *SOON), pay(2), ("roles", "Hill", "--give", "clerk"), ("recompute", "members"):
         assert f"Transaction {first} of an earlier command" in node.cli(*command, code=4)
     stall.end()
     node.cli(*pay(2))

@@ -154,16 +154,18 @@ std::optional<SignedAttempt> OpenOutcome::begin_transaction() {
         }
         const auto fate = request_fate(node_, key_, attempt);
         const auto name = "Transaction " + attempt.id + " of an earlier command";
-        if (fate == Fate::open)
+        if (fate == Fate::open && is_retry)
+            logging::write_note("note: " + name + " has these actions, so this one waits for it.");
+        else if (fate == Fate::open)
             throw UnknownOutcomeError{
                 name + " is not final, and may still apply. So this command has signed nothing. " +
                 "Run it again later. `jotchain status` shows what delays that transaction. If " +
                 "you are sure that this command must not wait, remove " + path.string() + '.'};
         if (is_retry && fate == Fate::unchecked) refuse_unchecked(attempt.id);
         if (is_retry) paths_.push_back(path);
-        if (is_retry && fate != Fate::not_applied && (!repeated || fate == Fate::applied))
+        if (is_retry && fate != Fate::not_applied && (!repeated || fate != Fate::replaceable))
             repeated = attempt;
-        if (fate == Fate::replaceable) continue;
+        if (fate == Fate::open || fate == Fate::replaceable) continue;
         logging::write_note("note: " + name + describe_fate(fate, is_retry));
         stored.set("known", now);
         if (fate == Fate::not_applied || request.empty())

@@ -29,7 +29,7 @@ class OpenOutcome {
     /// recognises a retry by itself.
     OpenOutcome(const Node& node, const base::KeyId& key, base::Json request = {});
 
-    /// Call this before each transaction.  Throws UnknownOutcomeError if an earlier command of this
+    /// Call this before each transaction.  Throws UnknownOutcomeError if another command of this
     /// key has left an outcome that is still open, and writes a note about each that is known now.
     ///
     /// If this command is a retry, returns the earlier attempt at this transaction, unless that can
