@@ -62,7 +62,7 @@ def admit_clerk(person, server):
     (beta.root / "root/clerk.token").write_text(request)
     administer(beta, "admit", "/root/clerk.token", "--role", "registrar")
     client = Client(f"https://{server.domain}", timeout_seconds=300, retry_seconds=300)
-    wait_for("the wallet", lambda: person.id in read(server, "/v1/state/roles/registrar")["wallets"])
+    wait_for("the wallet", lambda: person.id in str(read(server, "/v1/records/wallets")))
     client.sign_in(person)
     return client
 

@@ -212,7 +212,7 @@ void write_in_splits(ScenarioRun& run) {
 
 Scenario writing_in_splits_scenario() {
     constexpr std::int64_t kFirstDifficulty = 128;
-    GenesisOptions genesis{4, true, kFirstDifficulty};
+    auto genesis = with_version({4, true, kFirstDifficulty}, 3);
     genesis.is_closed = true;
     return {"writing_in_splits",
             "clerks at 4 witnesses go on writing in splits, with conflicts, restarts and retries",

@@ -116,27 +116,46 @@ TEST_F(Gossip, takes_the_transactions_after_a_failing_one_only_when_a_block_has_
     EXPECT_EQ(nodes.view(node).pending_count, 2U);
 }
 
+TEST_F(Gossip, does_not_apply_an_early_transaction_of_a_peer_on_another_branch) {
+    auto hello = weak_hello(net);
+    hello.head = {base::sha256("a block of another branch")};
+    nodes.connect_peer(node, {77}, hello);
+    nodes.receive(node, {77}, wire::Entries{{tx(2)}});
+    receive(wire::Entries{{tx(1)}});
+    EXPECT_EQ(nodes.view(node).pending_count, 1U);
+    nodes.receive(node, {77}, wire::Entries{{tx(4)}});
+    receive(wire::Entries{{tx(4), tx(3), tx(2)}});
+    EXPECT_EQ(nodes.view(node).pending_count, 4U);
+}
+
 TEST(EarlyTransactions, keeps_the_lowest_seq_of_a_wallet_whose_share_is_full) {
+    const TestNetwork net;
+    const auto& tip = *net.chain->tip();
     EarlyTransactions early;
     for (const auto seq : {3, 2, 4})
-        early.add({}, seq, {std::string(early.kWalletBytesMax, 'x'), {}}, {});
-    EXPECT_TRUE(early.take({}, 2, {}));
+        early.add({}, seq,
+                  {std::string(early.kWalletBytesMax, 'x'), {}, {}, tip.height(), tip.id()}, tip,
+                  {});
+    EXPECT_TRUE(early.take({}, 2, tip, {}));
     EXPECT_TRUE(early.wallets().empty());
 }
 
 TEST(EarlyTransactions, limits_the_bytes_of_each_wallet_and_of_all_until_they_expire) {
+    const TestNetwork net;
+    const auto& tip = *net.chain->tip();
     EarlyTransactions early;
-    const EarlyTransactions::Transaction large{std::string(early.kWalletBytesMax, 'x'), {}};
+    const EarlyTransactions::Transaction large{
+        std::string(early.kWalletBytesMax, 'x'), {}, {}, tip.height(), tip.id()};
     const auto wallet = [](int number) {
         return base::WalletId{base::sha256(std::to_string(number))};
     };
     for (int i = 0; i < 40; ++i)
-        for (const auto seq : {2, 3}) early.add(wallet(i), seq, large, {});
+        for (const auto seq : {2, 3}) early.add(wallet(i), seq, large, tip, {});
     EXPECT_EQ(early.wallets().size(), early.kBytesMax / early.kWalletBytesMax);
     early.expire({early.kKeepSeconds + 1});
-    EXPECT_FALSE(early.take(wallet(0), 2, {}));
-    early.add(wallet(39), 2, large, {});
-    EXPECT_TRUE(early.take(wallet(39), 2, {}));
+    EXPECT_FALSE(early.take(wallet(0), 2, tip, {}));
+    early.add(wallet(39), 2, large, tip, {});
+    EXPECT_TRUE(early.take(wallet(39), 2, tip, {}));
 }
 
 TEST_F(Gossip,

@@ -1,18 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "engine/transactions/early_transactions.hpp"
-#include "base/waits.hpp"
 
 #include <utility>
+
+#include "base/waits.hpp"
 
 namespace engine {
 
 void EarlyTransactions::add(const base::WalletId& wallet, std::int64_t seq, Transaction transaction,
-                            base::Time now) {
+                            const chain::ValidBlock& tip, base::Time now) {
     const auto bytes = transaction.token.size();
     if (bytes_ + bytes > kBytesMax) return;
     if (queues_.size() == kWalletsMax && !queues_.contains(wallet)) return;
     auto& queue = queues_.try_emplace(wallet, Queue{now}).first->second;
     if (queue.failed_seq != 0) return;
+    const auto rival = queue.by_seq.find(seq);
+    if (rival != queue.by_seq.end() && !rival->second.is_from_chain_of(tip)) {
+        queue.bytes -= rival->second.token.size();
+        bytes_ -= rival->second.token.size();
+        queue.by_seq.erase(rival);
+    }
     if (!queue.by_seq.try_emplace(seq, std::move(transaction)).second) return;
     queue.bytes += bytes;
     bytes_ += bytes;
@@ -30,12 +37,16 @@ void EarlyTransactions::drop_after(const base::WalletId& wallet, std::int64_t se
 
 std::optional<EarlyTransactions::Transaction> EarlyTransactions::take(const base::WalletId& wallet,
                                                                       std::int64_t seq,
+                                                                      const chain::ValidBlock& tip,
                                                                       base::Time now) {
     const auto found = queues_.find(wallet);
     if (found == queues_.end()) return std::nullopt;
     auto& queue = found->second;
     std::optional<Transaction> taken;
     while (!queue.by_seq.empty() && queue.by_seq.begin()->first <= seq) {
+        if (const auto& [number, next] = *queue.by_seq.begin();
+            number == seq && !next.is_from_chain_of(tip))
+            break;
         const auto first = queue.by_seq.extract(queue.by_seq.begin());
         queue.bytes -= first.mapped().token.size();
         bytes_ -= first.mapped().token.size();

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "chain/valid_block.hpp"
 #include "wire/swarm.hpp"
 
 namespace engine {
@@ -16,6 +17,9 @@ namespace engine {
 ///
 /// The caller has verified the signatures, so only a wallet can use up its own share.  A
 /// transaction that does not fit is dropped.  Its sender announces it again after the next `hello`.
+///
+/// A peer on another branch may drop a transaction when it leaves that branch, and its client may
+/// then sign the actions again.  So a transaction counts only once this node has the peer's block.
 class EarlyTransactions {
   public:
     static constexpr std::size_t kWalletBytesMax = 512 << 10;
@@ -27,16 +31,25 @@ class EarlyTransactions {
         std::string token;
         wire::PeerId from;
         base::EntryId id = {};
+        base::Height height = {};  // of the last block that the peer had announced
+        base::BlockId head = {};
+
+        [[nodiscard]] bool is_from_chain_of(const chain::ValidBlock& tip) const {
+            return height >= tip.first_height() && height <= tip.height() &&
+                   tip.id_at(height) == head;
+        }
     };
-    /// Of two transactions with the same `seq`, the first one stays.  A wallet that exceeds its
-    /// share loses the highest `seq`.
+    /// Of two transactions with the same `seq`, the first one stays, unless it is from another
+    /// chain.  A wallet that exceeds its share loses the highest `seq`.
     void add(const base::WalletId& wallet, std::int64_t seq, Transaction transaction,
-             base::Time now);
+             const chain::ValidBlock& tip, base::Time now);
     /// The transaction with this `seq` has failed, so the node of its client decides about the
     /// later ones.  Drops them, and keeps none until `seq` is used.
     void drop_after(const base::WalletId& wallet, std::int64_t seq, base::Time now);
-    /// Removes and returns the transaction with this `seq`.  Drops those with lower ones.
-    std::optional<Transaction> take(const base::WalletId& wallet, std::int64_t seq, base::Time now);
+    /// Removes and returns the transaction with this `seq`, if it is from the chain of `tip`. Drops
+    /// those with lower ones.
+    std::optional<Transaction> take(const base::WalletId& wallet, std::int64_t seq,
+                                    const chain::ValidBlock& tip, base::Time now);
     void expire(base::Time now);
     [[nodiscard]] std::vector<base::WalletId> wallets() const;
 

@@ -266,14 +266,16 @@ void Transactions::keep_early_transaction(const std::string& token, const base::
                                           wire::PeerId from) {
     const auto& state = chain_.tip()->state;
     const auto tx = ledger::verify_tx(token, id, state, cache_);
-    if (!tx) return;
+    const auto* hello = connections_.peers().hello(from);
+    if (!tx || hello == nullptr) return;
     if (const auto sender = cache_.wallets.find_by_key(state, (*tx)->jws.kid))
-        early_transactions_.add(sender->id, (*tx)->seq, {token, from, id}, now_);
+        early_transactions_.add(sender->id, (*tx)->seq,
+                                {token, from, id, hello->height, hello->head}, *chain_.tip(), now_);
 }
 
 void Transactions::add_early_transactions(base::WalletId wallet, std::int64_t seq) {
     for (; !pool_.has_failure(wallet); ++seq) {
-        const auto next = early_transactions_.take(wallet, seq, now_);
+        const auto next = early_transactions_.take(wallet, seq, *chain_.tip(), now_);
         if (!next) return;
         if (!std::holds_alternative<Pool::Admission>(
                 add_to_pool(next->token, next->id, next->from)))
