@@ -87,7 +87,7 @@ inline std::string describe_proxy_refusal(CURL* curl) {
     long status = 0;
     curl_easy_getinfo(curl, CURLINFO_HTTP_CONNECTCODE, &status);
     if (status < 300) return {};
-    const auto text = "The proxy answers with the HTTP status " + std::to_string(status) + '.';
+    auto text = "The proxy answers with the HTTP status " + std::to_string(status) + '.';
     if (status != 401 && status != 407) return text;
     if (status == 407 && read_proxy_logins(curl) == 0)
         return text + " It takes no password by Basic, Digest or NTLM. Ask its operator to let "

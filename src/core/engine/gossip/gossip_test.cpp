@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // How new transactions and blocks travel, also with malicious miners and peers.
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "engine/engine_fixture.hpp"
@@ -121,7 +122,8 @@ TEST_F(Gossip, does_not_apply_an_early_transaction_of_a_peer_on_another_branch) 
     hello.head = {base::sha256("a block of another branch")};
     nodes.connect_peer(node, {77}, hello);
     nodes.receive(node, {77}, wire::Entries{{tx(2)}});
-    receive(wire::Entries{{tx(1)}});
+    EXPECT_THAT(sent_to({77}, receive(wire::Entries{{tx(1)}})),
+                testing::Contains(wire::Message{wire::Get{entry_ids({tx(2)})}}));
     EXPECT_EQ(nodes.view(node).pending_count, 1U);
     nodes.receive(node, {77}, wire::Entries{{tx(4)}});
     receive(wire::Entries{{tx(4), tx(3), tx(2)}});

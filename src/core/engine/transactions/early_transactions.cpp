@@ -57,6 +57,24 @@ std::optional<EarlyTransactions::Transaction> EarlyTransactions::take(const base
     return taken;
 }
 
+std::map<wire::PeerId, std::vector<base::EntryId>> EarlyTransactions::take_foreign(
+    const base::WalletId& wallet, std::int64_t seq, const chain::ValidBlock& tip) {
+    std::map<wire::PeerId, std::vector<base::EntryId>> ids;
+    const auto found = queues_.find(wallet);
+    if (found == queues_.end() || !found->second.by_seq.contains(seq)) return ids;
+    auto& queue = found->second;
+    for (auto next = queue.by_seq.begin(); next != queue.by_seq.end();) {
+        const auto current = next++;
+        const auto& transaction = current->second;
+        if (transaction.is_from_chain_of(tip)) continue;
+        ids[transaction.from].push_back(transaction.id);
+        queue.bytes -= transaction.token.size();
+        bytes_ -= transaction.token.size();
+        queue.by_seq.erase(current);
+    }
+    return ids;
+}
+
 void EarlyTransactions::expire(base::Time now) {
     for (const auto& wallet : wallets())
         if (base::seconds_since(queues_.at(wallet).since, now) > kKeepSeconds)

@@ -19,7 +19,7 @@ namespace engine {
 /// transaction that does not fit is dropped.  Its sender announces it again after the next `hello`.
 ///
 /// A peer on another branch may drop a transaction when it leaves that branch, and its client may
-/// then sign the actions again.  So a transaction counts only once this node has the peer's block.
+/// then sign the actions again.  So unless this node has the peer's block, it asks the peer again.
 class EarlyTransactions {
   public:
     static constexpr std::size_t kWalletBytesMax = 512 << 10;
@@ -50,6 +50,11 @@ class EarlyTransactions {
     /// those with lower ones.
     std::optional<Transaction> take(const base::WalletId& wallet, std::int64_t seq,
                                     const chain::ValidBlock& tip, base::Time now);
+    /// If the transaction with this `seq` is from another chain, removes all of the wallet that
+    /// are.  Returns their ids for each sender, in the order of `seq`.
+    std::map<wire::PeerId, std::vector<base::EntryId>> take_foreign(const base::WalletId& wallet,
+                                                                    std::int64_t seq,
+                                                                    const chain::ValidBlock& tip);
     void expire(base::Time now);
     [[nodiscard]] std::vector<base::WalletId> wallets() const;
 

@@ -276,12 +276,20 @@ void Transactions::keep_early_transaction(const std::string& token, const base::
 void Transactions::add_early_transactions(base::WalletId wallet, std::int64_t seq) {
     for (; !pool_.has_failure(wallet); ++seq) {
         const auto next = early_transactions_.take(wallet, seq, *chain_.tip(), now_);
-        if (!next) return;
+        if (!next) return request_again(wallet, seq);
         if (!std::holds_alternative<Pool::Admission>(
                 add_to_pool(next->token, next->id, next->from)))
             return early_transactions_.drop_after(wallet, seq, now_);
     }
     early_transactions_.drop_after(wallet, seq - 1, now_);
+}
+
+void Transactions::request_again(const base::WalletId& wallet, std::int64_t seq) {
+    for (auto& [peer, ids] : early_transactions_.take_foreign(wallet, seq, *chain_.tip())) {
+        ids.resize(std::min(ids.size(), wire::kIdsMax));
+        if (connections_.peers().hello(peer) != nullptr)
+            outbox_.send(peer, wire::Get{std::move(ids)});
+    }
 }
 
 void Transactions::keep_lost(std::vector<RemovedTransaction> removed) {

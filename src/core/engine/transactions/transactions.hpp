@@ -78,6 +78,7 @@ class Transactions : public Handler {
                                 wire::PeerId from);
     /// Adds the waiting transactions of this wallet to the pool, from `seq` up to the next gap.
     void add_early_transactions(base::WalletId wallet, std::int64_t seq);
+    void request_again(const base::WalletId& wallet, std::int64_t seq);
     void announce(const GossipBatch& batch, const std::vector<wire::PeerId>& peers,
                   const std::vector<wire::PeerId>& push_targets);
     /// Keeps transactions that the pool has removed although the tip has not changed.
