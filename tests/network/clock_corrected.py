@@ -1,5 +1,6 @@
 """A clock that was ahead is set back.  The node still notices a dead line, dials again, and votes."""
 import sys
+import time
 
 from netns.nodes import create_members, wait_for_connections
 
@@ -21,6 +22,7 @@ wait_for("two voters", lambda: server.status()["finality"]["voters"] == 2)
 
 skipped.write_bytes(bytes(4 * 3_600))
 wait_for("the jump", lambda: "clock" in str(office.status()["advice"]))
+time.sleep(3)  # so that each timer starts anew with the wrong time
 skipped.write_bytes(b"")
 wait_for("the correction", lambda: "clock" not in str(office.status()["advice"]))
 office.host.line.drop()
