@@ -45,9 +45,10 @@ def contradicts_ledger(answer: Answer, ledger: Ledger) -> bool:
 
 def may_show_later_erasure(read: Read, eraser: str, ledger: Ledger) -> bool:
     """An erased value is missing at earlier heights too, and a plain list cannot tell that from a record without it.
-    The erasure must have reached the node during the request."""
+    The list is older than the erasure if that has arrived during the request, or has not been final."""
     has_arrived = read.tip not in ledger.blocks or ledger.find_note(eraser, read.tip.height) is not None
-    return read.kind is Kind.PLAIN_LIST and not read.is_steady and has_arrived
+    is_later = not read.is_steady or ledger.find_note(eraser, read.final.height) is None
+    return read.kind is Kind.PLAIN_LIST and is_later and has_arrived
 
 
 def has_whole_transactions(read: Read, history: History) -> bool:

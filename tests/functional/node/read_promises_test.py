@@ -51,6 +51,7 @@ ALLOWED = {
     "a transaction moves": [read(Kind.TRANSACTION, Answer(status=Status("first", REPLACED))), FINAL_TRANSACTION],
     "a private value is missing": [FINAL_RECORD, read(Kind.PRIVATE_RECORD, Answer({"a": WRITTEN}))],
     "a value is erased during a plain list": [read(Kind.PLAIN_LIST, ERASED_AHEAD)],
+    "a plain list of the final block": [read(Kind.PLAIN_LIST, ERASED_AHEAD, final=BLOCKS[3], is_steady=True)],
 }
 # The last read of each history is the false one.
 FALSIFIED = {
@@ -58,7 +59,7 @@ FALSIFIED = {
         "a write without its erasure": [read(Kind.PLAIN_LIST, Answer({"a": WRITTEN, "b": WRITTEN}))],
         "an erasure without its write": [read(Kind.LIST, ERASED_AHEAD)],
         "an erasure before its block": [read(Kind.PLAIN_LIST, ERASED_AHEAD, tip=BLOCKS[3])],
-        "an erasure without its write in a chain at rest": [read(Kind.PLAIN_LIST, ERASED_AHEAD, is_steady=True)],
+        "a final erasure without its write": [read(Kind.PLAIN_LIST, ERASED_AHEAD, final=BLOCKS[4], is_steady=True)],
         "an erasure that nobody sent": [read(Kind.RECORD, Answer({"b": ERASED}))],
         "a write applies twice": [read(Kind.RECORD, Answer({"a": Note(2, has_text=True)}))],
         "a write before its block": [read(Kind.RECORD, Answer({"a": WRITTEN}), tip=BLOCKS[1], is_steady=True)],
