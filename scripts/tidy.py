@@ -21,7 +21,8 @@ IMPURE = set(
 PURE_LAYERS = {"foundation", "protocol", "language", "core"}
 EXEMPT = {"src/foundation/base/assert.cpp"}  # ends the process with a message
 # Pure code that starts no threads, but that several threads call.  It may include these headers.
-THREAD_SAFE = "chain_store hash_index/run ledger/checked_bytes base/latest base/work_counter registers/catalog"
+THREAD_SAFE = ("chain_store hash_index/run ledger/checked_bytes base/latest base/work_counter registers/catalog "
+               "admission/look_index")
 LOCKS = {"atomic", "mutex"}
 # The only places that may include the headers of a third-party library.
 FOREIGN = {"libtorrent/": "swarm", "boost/": "http", "jemalloc/": "node/storage/store_tasks",
@@ -69,7 +70,7 @@ KNOWS_PRIVATE_SHAPE = (
     "private_data statements certificates registers/cell registers/cell_history registers/row registers/schema "
     "registers/library_types lang/cursor workbench/private_values records/read_notes records/totals "
     "read_model/record_index linked/cell_reader attachments/file_value own_views/originals client/argument_fields "
-    "registers/correction tables/dry_runner node/action_log")
+    "registers/correction tables/dry_runner node/action_log admission/record_guards")
 # Only the compiler, the protocol and the parser read the description of a contract.  Answers of the API have some of its
 # keys too, so these are the ones that none has, the ways into it, and the text of a check.
 DESCRIPTION_KEY = re.compile(

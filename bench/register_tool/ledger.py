@@ -79,7 +79,7 @@ class Ledger:
         return Cost(time.monotonic() - begin, self.read_cpu_seconds() - before)
 
     def import_rows(self, file: pathlib.Path) -> Cost:
-        return self.time_command("import", file, "--action", "members", "--yes", "--final")
+        return self.time_command("import", file, "--action", "members", "--yes")
 
     correct_rows = import_rows
 

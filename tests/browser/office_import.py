@@ -71,11 +71,13 @@ def test_corrections_in_place():
     page.see("1 row overwrites an existing record.", ".note[data-kind=warn]")
     page.see("Name: Zoë O'Neil 0 Zoë Brandt")
     page.click("Leave out", within="Zoë Brandt")
+    page.see("Save 1 row Back")
+    page.click("Include all")
     page.see("Save 2 rows Back")
     page.click("Include them")
     page.see("Save 3 rows and overwrite 1 record")
     page.click("5 to look at")
-    for text in "476 unchanged", "differs from S1 only in capitalisation", "Did you mean History?":
+    for text in "476 unchanged", '"s1" looks like "S1"', "Did you mean History?":
         page.see(text)
     page.fill("Name, row 58", "=1+1")
     page.fill("Born, row 212", "2004-02-28")

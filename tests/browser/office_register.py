@@ -277,6 +277,18 @@ def check_conflict() -> None:
     assert stored("instruments", "A1")["revision"] == 3
 
 
+def check_own_other_tab() -> None:
+    page.go("#records/instruments/A1")
+    page.click("Correct")
+    page.fill("Location", "Hall 3")
+    record = {"id": "A1", "maker": "Acme Works", "serial": "7"}
+    ANNA.submit(node, {"action": "update_instrument", "revision": 3, "record": record | {"location": "Hall 4"}})
+    page.click("Save")
+    page.see("Anna Lindqvist changed this too")
+    page.click("Cancel")
+    ANNA.submit(node, {"action": "update_instrument", "revision": 4, "record": record | {"location": "Hall 2"}})
+
+
 def check_several_rows() -> None:
     page.go("#records/calibrations")
     expect_rows("C1", "C2", "C3")
@@ -396,6 +408,7 @@ check_form()
 check_record_and_what_refers_to_it()
 check_actions_that_apply()
 check_conflict()
+check_own_other_tab()
 check_several_rows()
 check_changed_register()
 check_german()

@@ -211,6 +211,7 @@ def delete_and_erase() -> None:
     assert "will be deleted" not in officer.text(".history")
     officer.check_accessibility("deleted_record")
     officer.click("Erase private values")
+    officer.fill("Ground", "Another ground")
     officer.see("and nobody can erase it. Write no personal data here", "dialog")
     officer.fill("Reason", "Request 17")
     confirm(officer, "Erase")
@@ -224,7 +225,7 @@ def delete_and_erase() -> None:
     officer.click("Delete and erase")
     officer.see("Delete and erase 2 records?", "dialog h2")
     officer.see("the private reasons of all changes", "dialog")
-    officer.fill("Reason", "Request 18")
+    officer.fill("Ground", "It was entered by mistake")
     officer.check_accessibility("delete_and_erase")
     confirm(officer, "Delete and erase")
     wait_for("the deletions", lambda: sorted(node.records("samples")) == ["S1", "S2", "S3", "S4"])
@@ -233,10 +234,10 @@ def delete_and_erase() -> None:
     officer.go("#data/samples/S2")
     officer.see("Only donor")
     officer.click("Erase…")
-    officer.fill("Reason", "Request 19")
+    officer.fill("Ground", "The person has asked for it")
     confirm(officer, "Erase the data")
     officer.see("Deleted, but in the history until")
-    expect_reason("Request 19", "S2")
+    expect_reason("The person has asked for it", "S2")
 
 
 def add_permits() -> None:

@@ -50,7 +50,7 @@ def approve() -> None:
 
 
 def list_values(collection: str, member: str) -> list[object]:
-    return [row["value"].get(member) for row in anna.records(collection)]
+    return [row["value"].get(member) for row in anna.records(collection, raw=True)]
 
 
 def make_register() -> None:

@@ -87,4 +87,10 @@ test("each of 500 records has one new invoice", async ({office, context, usualRe
   expect(invoiced.toSorted()).toEqual(holders.map(({key}) => key));
   expect(holders.map(({value}) => value.renewals)).toEqual(Array(HOLDERS).fill(1));
   expect(await readRuns()).toEqual([]);
+
+  await click(page.locator("dialog footer"), "Close");
+  await pressForAll(page);
+  await expect(page.getByRole("dialog")).toContainText("have their rows already: 500 records");
+  await expect(findChanges(page)).toHaveCount(0);
+  expect(await readAll(node, "button_runs")).toHaveLength(HOLDERS);
 });

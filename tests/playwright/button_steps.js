@@ -63,3 +63,9 @@ export async function confirmButton(page, name) {
   await findChanges(page).first().waitFor();
   await click(page.locator("dialog footer"), name);
 }
+
+/** Includes the records that have a row like those of the button already. */
+export async function includeRecent(page) {
+  await click(page.getByRole("dialog"), "Tick all");
+  await click(page.getByRole("dialog"), "Include the ticked records");
+}

@@ -8,6 +8,7 @@ import {
   confirmButton,
   defineButton,
   findChanges,
+  includeRecent,
   openButtons,
   saveButton,
   setUpButtons,
@@ -110,6 +111,7 @@ const STEPS = {
   async "one record is renewed, with its fee, its certificate and its letter"({office, node}) {
     await goTo(office, "records/licences/L003");
     await click(office.locator(".head"), NAME);
+    await includeRecent(office); // Her list of fees has no dates, and was imported this year.
     await expect(findChanges(office)).toHaveText([/L003.*1 Apr 2012 → 1 Apr 2013.*F062.*7\.00/]);
     await confirmButton(office, NAME);
     const paper = findDocuments(office);
@@ -138,6 +140,9 @@ const STEPS = {
     await goTo(office, "records/licences");
     for (const key of ["L001", "L002", "L003", "L004"]) await findTick(office, key).check();
     await click(office.locator(".bulk"), NAME);
+    await expect(dialog.getByLabel(/L003.*has a row of this button/)).toBeVisible();
+    await checkAccessibility(office, "button_recent");
+    await includeRecent(office);
     await expect(findChanges(office)).toHaveText([/L001.*F063/, /L003.*2014.*F064/, /L004.*F065/]);
     await expect(dialog.locator(".reasons")).toHaveText(/L002.*ask the council/i);
     await checkAccessibility(office, "button_preview");
@@ -159,7 +164,7 @@ const STEPS = {
     expect(await listFees(node, "L004")).toEqual(["F004"]);
   },
 
-  async "a condition has no private value, and leaves out what it cannot decide"({office, node}) {
+  async "a condition has no private text, and leaves out what it cannot decide"({office, node}) {
     const dialog = office.getByRole("dialog");
     async function addFilter(column, fill) {
       await click(office, "Add a filter");
@@ -170,11 +175,13 @@ const STEPS = {
     await goTo(office, "records/holders");
     await openButtons(office);
     await defineButton(office, "holders", {name: "Note", set: {Notes: '"Seen"'}});
-    await addFilter("Bond", () => dialog.getByLabel("From").fill("7.50"));
+    await addFilter("Bond", () => dialog.getByLabel("To", {exact: true}).fill("1000.50"));
+    await addFilter("Born", () => dialog.getByLabel("To today").check());
     await addFilter("District", () => dialog.getByLabel("North").check());
-    await click(office, "Save");
-    await expect(office.locator("main")).toContainText("cannot name a private value of Bond");
-    await office.getByRole("button", {name: /^Remove.*Bond/}).click();
+    await click(office, "Add a filter");
+    await dialog.getByLabel("Column").selectOption({label: "Notes"});
+    await expect(dialog.getByLabel("Condition").locator("option")).toHaveText([/empty/, /empty/]);
+    await click(dialog, "Cancel");
     await saveButton(office);
     await node.cli("submit", '{"action":"erase_holder","id":"H006","erased":["district"]}');
     await goTo(office, "records/holders");

@@ -246,7 +246,7 @@ test("a table and then the register are retired", async ({
     await expect(dialog).toContainText(/Visits 1.*lock/);
     await office.goto(`${node.url}/#design/inspections`);
     await click(office, "Retire the register");
-    await dialog.getByLabel("Reason").fill("A mistake");
+    await dialog.getByLabel("Ground").selectOption("It was entered by mistake");
     await confirm(office, "Erase and retire");
     await expect(dialog).toContainText(/Visits 1.*lock/);
     await takePicture(office, "retire_locked");
@@ -255,7 +255,7 @@ test("a table and then the register are retired", async ({
     await expect(dialog).toBeHidden();
     await node.cli("submit", "create_visit", "guest=Zoë");
     await click(office, "Retire the register");
-    await dialog.getByLabel("Reason").fill("A mistake");
+    await dialog.getByLabel("Ground").selectOption("It was entered by mistake");
     await confirm(office, "Erase and retire");
     await expect(dialog).toContainText("The retirement is complete.");
   });

@@ -20,7 +20,7 @@ test.use({nodeScript: "licence_register.py", viewport: {width: 1400, height: 100
 const TABLES = `collection invoices {
     key no: number; serial?: number unique; email?: string(1..99) unique; create, update by clerk;
 }
-collection payments { key no: number; invoice: ref invoices; create by clerk; }
+collection payments { key no: number; invoice: ref invoices; create, delete by clerk; }
 collection bills {
     key no: number "INV-{0}"; amount: decimal(2); paid?: date; create, update by clerk;
 }
@@ -66,6 +66,15 @@ const STEPS = {
     expect((await node.get("/v1/state/payments/1")).invoice).toBe("5");
   },
 
+  async "a second import names a payment that was deleted"({office, node}) {
+    await node.cli("submit", "delete_payment", "no=2");
+    await chooseFile({office, node}, "Payments", "Invoice\n105\n110\n");
+    await click(office, "Check the rows");
+    await office.getByLabel("Invoices: Serial").check();
+    await expect(office.getByText("Somebody has deleted this record.")).toBeVisible();
+    await expect(office.getByRole("button", {name: "1 unchanged"})).toBeVisible();
+  },
+
   async "a bank file pays a bill, and keeps its amount"({office, node}) {
     const file = "No,Amount,Paid\nINV-1010,40.00,2025-03-17\nINV-1011,5.00,2025-03-17\n";
     await chooseFile({office, node}, "Bills", file);
@@ -82,7 +91,14 @@ const STEPS = {
       amount: "100.00",
       paid: "2025-03-17",
     });
-    await importText(node, "bills", "No,Paid\nINV-1010,2025-03-18\n", "--changes");
+    await importText(
+      node,
+      "bills",
+      "No,Paid\nINV-1010,2025-03-18\n",
+      "--changes",
+      "--map",
+      "Paid=paid",
+    );
     expect((await node.get("/v1/state/bills/INV-1010")).paid).toBe("2025-03-18");
   },
 
@@ -100,7 +116,7 @@ const STEPS = {
     const dialog = office.getByRole("dialog");
     await dialog.getByLabel("Email").fill("M7@Example.org");
     await click(dialog, "Save");
-    await expect(dialog).toContainText("Another record has “m7@example.org”");
+    await expect(dialog).toContainText('looks like "m7@example.org"');
     await click(dialog, "Save");
     await expect(dialog).toBeHidden();
     await waitUntilSaved(office);

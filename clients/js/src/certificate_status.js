@@ -12,7 +12,7 @@ export async function readRows(client, collection, keys, isPrivate = true) {
   const rows = new Map();
   while (remaining.length > 0) {
     const key = remaining.splice(0, KEYS_PER_REQUEST);
-    for await (const row of client.records(collection, {key, private: isPrivate}))
+    for await (const row of client.records(collection, {key, private: isPrivate, raw: true}))
       rows.set(row.key, row);
   }
   return rows;
@@ -28,7 +28,7 @@ async function readGrades(client, records) {
   const rows = [...(await readRows(client, "grades", pairs.map((pair) => pair.join("/")))).values()];
   const unclear = pairs.filter((pair) => pair.join("").includes("/"));
   for (const student of new Set(unclear.map(([, student]) => student)))
-    for await (const row of client.records("grades", {where: {student}, private: true}))
+    for await (const row of client.records("grades", {where: {student}, private: true, raw: true}))
       rows.push(row);
   const byPair =
     new Map(rows.map((row) => [JSON.stringify([row.value.course, row.value.student]), row]));

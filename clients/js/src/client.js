@@ -2,7 +2,7 @@
 /** @import * as T from "./types.js" */
 import {revealAnswer} from "./disclosures.js";
 import {isObject} from "./encoding.js";
-import {SignedOutError, hasStatus, isAbsent} from "./errors.js";
+import {IncompleteError, InputError, SignedOutError, hasStatus, isAbsent} from "./errors.js";
 import {followTransaction} from "./follow.js";
 import {iterateRecords} from "./paging.js";
 import {Session} from "./session.js";
@@ -12,9 +12,16 @@ import {Transport, apiPath} from "./transport.js";
 /** Returns the parameters for the option `where`. @param {Record<string, T.Filter>} where */
 function writeFilters(where) {
   return Object.fromEntries(Object.entries(where).flatMap(([member, filter]) =>
-    Object.entries(isObject(filter) ? filter : {eq: filter}).map(([op, value]) =>
-      [`${op === "eq" ? "where" : op}.${member}`, op === "in" ? JSON.stringify(value) : value])));
+    Object.entries(isObject(filter) ? filter : {eq: filter}).map(([op, value]) => {
+      if (value === null || value === undefined)
+        throw new InputError(`The filter of ${member} has no value. Use {empty: true} to find empty ones.`);
+      return [`${op === "eq" ? "where" : op}.${member}`, op === "in" ? JSON.stringify(value) : value];
+    })));
 }
+
+/** Erased values do not count, because they are missing for every reader. @param {T.Totals} totals */
+const lacksValues = ({members, groups = [], undecided = 0, undecided_erased: erased = 0}) =>
+  undecided > erased || [...Object.values(members), ...groups].some(({lacking}) => lacking);
 
 /**
  * Returns the parameters that select records.
@@ -154,18 +161,35 @@ export class Client {
    * @param {string} collection @param {string} key @param {T.RecordOptions} options
    * @returns {Promise<V | undefined>}
    */
-  async record(collection, key, {private: isPrivate, signal, current} = {}) {
+  async record(collection, key, {private: isPrivate, signal, current, raw} = {}) {
     if (current) {
-      const {records} = await this.list(collection, {key: [key], private: isPrivate, signal});
+      const {records} = await this.list(collection, {key: [key], private: isPrivate, signal, raw});
       return /** @type {V | undefined} */ (records[0]?.value);
     }
     const path = apiPath(isPrivate ? "private" : "state", collection, key);
-    try {
-      const answer = await this.request(path, {signal});
-      return isPrivate ? (await revealAnswer(answer)).value : answer;
-    } catch (error) {
-      if (!isAbsent(error)) throw error;
-    }
+    const answer = await this.request(path, {signal})
+      .catch((error) => isAbsent(error) ? undefined : Promise.reject(error));
+    if (answer === undefined) return undefined;
+    const row = isPrivate ? await revealAnswer(answer) : {value: answer};
+    if (!raw) await this.#nullCleared(collection, [row]);
+    return row.value;
+  }
+
+  /** @param {string} collection @param {Record<string, any>[]} holders @param {string[]} [names] */
+  async #nullCleared(collection, holders, names) {
+    const {nullCleared} = await import("./cleared_values.js");  // The page does not need it.
+    await nullCleared(this, collection, holders, names);
+  }
+
+  /**
+   * Unless the caller has chosen, it uses the private values that the wallet may read.
+   * @template R
+   * @param {boolean | undefined} chosen @param {boolean} needsValues
+   * @param {(isPrivate?: boolean) => Promise<R>} read @returns {Promise<R>}
+   */
+  #readAllowed(chosen, needsValues, read) {
+    if (chosen !== undefined || !needsValues || !this.#session) return read(chosen);
+    return read(true).catch((error) => hasStatus(error, 403) ? read(false) : Promise.reject(error));
   }
 
   /**
@@ -174,10 +198,12 @@ export class Client {
    * @param {string} collection @param {T.ListOptions} options
    * @returns {Promise<T.Page & {records: T.Row<V>[], total?: number}>}
    */
-  async list(collection, {private: isPrivate, signal, where, ...rest} = {}) {
+  async list(collection, {private: chosen, signal, where, raw, ...rest} = {}) {
     const query = {...rest, ...writeConditions({...rest, where})};
-    const path = apiPath(isPrivate ? "private" : "records", collection);
-    return revealAnswer(await this.#requestMatches(path, query, signal));
+    const page = await revealAnswer(await this.#readAllowed(chosen, !!rest.q, (isPrivate) =>
+      this.#requestMatches(apiPath(isPrivate ? "private" : "records", collection), query, signal)));
+    if (!raw) await this.#nullCleared(collection, page.records);
+    return page;
   }
 
   /**
@@ -207,11 +233,12 @@ export class Client {
    * @param {string} collection @param {T.ListOptions} options @returns {Promise<string[]>}
    */
   async keys(collection, options = {}) {
-    const path = apiPath("keys", collection) + (options.private ? "/private" : "");
     const readPage = async (/** @type {T.ListOptions} */ {after}) => {
       const query = {...writeConditions(options), at: options.at, after};
       /** @type {T.Page & {keys: string[]}} */
-      const {keys, ...page} = await this.#requestMatches(path, query, options.signal);
+      const {keys, ...page} = await this.#readAllowed(options.private, !!options.q, (isPrivate) =>
+        this.#requestMatches(apiPath("keys", collection) + (isPrivate ? "/private" : ""), query,
+          options.signal));
       return {...page, records: keys.map((key) => ({key, value: null, height: page.height}))};
     };
     const keys = [];
@@ -221,14 +248,18 @@ export class Client {
 
   /**
    * Counts and adds up all matches, also in groups.  It ignores the options that choose an order or
-   * a page.  Throws ApiError with the code `too_many_groups` or `total_overflow`.
+   * a page.  Throws IncompleteError, or ApiError with the code `too_many_groups` or `total_overflow`.
    * @param {string} collection @param {T.TotalsOptions} options @returns {Promise<T.Totals>}
    */
-  totals(collection, options = {}) {
+  async totals(collection, options = {}) {
     const {at, group, of, time_zone, signal} = options;
-    const path = apiPath("totals", collection) + (options.private ? "/private" : "");
-    const query = {...writeConditions(options), at, group, time_zone, of: of?.join(",")};
-    return this.#requestMatches(path, query, signal);
+    const query = {...writeConditions(options), at, group, time_zone, of: of && [of].flat().join(",")};
+    const totals = await this.#readAllowed(options.private, true, (isPrivate) =>
+      this.#requestMatches(apiPath("totals", collection) + (isPrivate ? "/private" : ""), query, signal));
+    if (lacksValues(totals) && !options.partial)
+      throw new IncompleteError("The totals need private values that you cannot read here. " +
+        "To get the totals of the other values, pass `partial: true`.");
+    return totals;
   }
 
   /**
@@ -237,10 +268,12 @@ export class Client {
    * @param {string} collection @param {string} key @param {T.HistoryOptions} options
    * @returns {Promise<T.Page & {versions: T.Version<V>[]}>}
    */
-  async history(collection, key, {private: isPrivate, signal, ...query} = {}) {
+  async history(collection, key, {private: isPrivate, signal, raw, ...query} = {}) {
     const path = isPrivate ? apiPath("private", collection, key, "history")
       : apiPath("history", collection, key);
-    return revealAnswer(await this.request(path, {query, signal}));
+    const page = await revealAnswer(await this.request(path, {query, signal}));
+    if (!raw) await this.#nullCleared(collection, page.versions);
+    return page;
   }
 
   /**
@@ -248,9 +281,14 @@ export class Client {
    * although `next` leads to more.
    * @param {T.ChangeLogOptions} options @returns {Promise<T.ChangeLogPage>}
    */
-  async changeLog({private: isPrivate, signal, ...query} = {}) {
+  async changeLog({private: isPrivate, signal, raw, ...query} = {}) {
     const path = isPrivate ? "/v1/change-log/private" : "/v1/change-log";
-    return revealAnswer(await this.request(path, {query, signal}));
+    /** @type {T.ChangeLogPage} */
+    const page = await revealAnswer(await this.request(path, {query, signal}));
+    const tables = raw ? [] : [...new Set(page.changes.map(({collection}) => collection))];
+    await Promise.all(tables.map((name) => this.#nullCleared(
+      name, page.changes.filter(({collection}) => collection === name), ["before", "after"])));
+    return page;
   }
 
   /**

@@ -27,6 +27,9 @@ export class LostError extends JotchainError {}
 /** A certificate needs a record that is not final yet.  The same call succeeds later. */
 export class NotFinalError extends JotchainError {}
 
+/** A total lacks private values that the caller cannot read. */
+export class IncompleteError extends JotchainError {}
+
 /** A function has a different version from the one for which its arguments were entered. */
 export class FunctionChangedError extends JotchainError {}
 
@@ -56,6 +59,8 @@ export class ApiError extends JotchainError {
     this.problem = problem;
     this.status = problem.status;
     this.code = problem.name ?? problem.code;
+    /** The option `force` answers them. */
+    this.doubts = problem.doubts ?? [];
     this.retryAfterSeconds = retryAfterSeconds;
   }
 }

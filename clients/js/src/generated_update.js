@@ -4,7 +4,7 @@
 /** @import {Contract, LedgerFunction, Schema} from "./types.js" */
 import {findDigests} from "./disclosures.js";
 import {hashText, toBytes} from "./encoding.js";
-import {isSameValue} from "./private_value.js";
+import {isSameValue, restoreCleared} from "./private_value.js";
 
 const RECORD_KEY_BYTES_MAX = 128;
 
@@ -14,6 +14,8 @@ export class GeneratedUpdate {
   /** @param {string} collection @param {Members} contract @param {Schema} params */
   constructor(collection, contract, params) {
     this.collection = collection;
+    /** @type {string} */
+    this.contract = contract.name;
     /**
      * The description of the collection.
      * @type {{key: string[], schema: Schema, was: Record<string, string[]>, removed: string[],
@@ -68,7 +70,8 @@ export class GeneratedUpdate {
     ].filter((name) => Object.hasOwn(given, name) && !this.members.has(name));
     if (fixed.length === 0) return given;
     let present = await this.#read(client, given, false);
-    const isChanged = (/** @type {string} */ name) => !isSameValue(given[name], present[name]);
+    const isChanged = (/** @type {string} */ name) =>
+      !isSameValue(restoreCleared(given[name], present[name]), present[name]);
     if (fixed.some((name) => findDigests(present[name]).length > 0 && isChanged(name)))
       present = await this.#read(client, given, true);
     // With another revision, the contract reports the conflict.
@@ -80,7 +83,7 @@ export class GeneratedUpdate {
   /** @param {Client} client @param {Members} record @param {boolean} isPrivate */
   async #read(client, record, isPrivate) {
     const key = await this.makeKey(record);
-    const stored = await client.record(this.collection, key, {private: isPrivate});
+    const stored = await client.record(this.collection, key, {private: isPrivate, raw: true});
     return {...this.entry.defaults, ...this.rename(Object(stored))};
   }
 }

@@ -10,7 +10,7 @@ export {createProof} from "./create_proof.js";
 export {isSiteUrl, isTranscript, verifyCredential} from "./credential.js";
 export {isSealed} from "./disclosures.js";
 export {
-  ApiError, ArgumentError, CertificateError, FunctionChangedError, InputError, JotchainError,
+  ApiError, ArgumentError, CertificateError, FunctionChangedError, IncompleteError, InputError, JotchainError,
   LostError, NetworkError, NewReadersError, NotFinalError, RefusedError, SignedOutError, UnconfirmedError,
   VerificationError, WrongOrganisationError, WrongPassphraseError,
 } from "./errors.js";

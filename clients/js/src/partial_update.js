@@ -4,11 +4,11 @@
 /** @import {Client} from "./client.js" */
 /** @import {Members} from "./generated_update.js" */
 /** @import {Action, FollowOptions, Schema, SubmitOptions} from "./types.js" */
-import {ApiError, ArgumentError, InputError} from "./errors.js";
+import {ArgumentError, InputError} from "./errors.js";
 import {fileLimits} from "./file_values.js";
 import {GeneratedUpdate, requestContractsOf} from "./generated_update.js";
 import {hasPrivatePart} from "./private_parts.js";
-import {isEmptyCell} from "./private_value.js";
+import {isEmptyCell, restoreCleared} from "./private_value.js";
 import {privateSchema} from "./schema.js";
 import {apiPath, functionPath} from "./transport.js";
 
@@ -33,7 +33,7 @@ function emptyMember({entry, members}, record, name) {
   const isOptional = !entry.schema.required?.includes(name);
   if (isOptional && fileLimits(schema))
     record.remove_files = [...(record.remove_files ?? []), name];
-  else if (isOptional && !isKept(schema) && !(name in entry.defaults)) delete record[name];
+  else if (isOptional && !isKept(schema) && !(name in entry.defaults)) record[name] = null;
   else if (schema.type === "array" && (isOptional || !privateSchema(schema))) record[name] = [];
   else throw new ArgumentError(["record", name], "cannot be empty");
 }
@@ -41,16 +41,12 @@ function emptyMember({entry, members}, record, name) {
 /** @typedef {{name: string, presence: string, replaces: string, successor: string}} Column */
 
 /**
- * Returns no columns if the node is too old to describe them.
  * @param {Client} client @param {string} contract @param {string} collection
  * @returns {Promise<Map<string, Column>>}
  */
 async function requestColumns(client, contract, collection) {
   /** @type {{tables: {name: string, columns: Column[]}[]}} */
-  const {tables} = await client.request(apiPath("registers", contract)).catch((error) => {
-    if (!(error instanceof ApiError && error.status === 404)) throw error;
-    return {tables: []};
-  });
+  const {tables} = await client.request(apiPath("registers", contract));
   const columns = tables.find(({name}) => name === collection)?.columns ?? [];
   return new Map(columns.map((column) => [column.name, column]));
 }
@@ -85,6 +81,59 @@ function emptyColumn(update, columns, present, record, name) {
   if (name in present || name in update.entry.defaults) emptyMember(update, record, name);
 }
 
+/** @param {GeneratedUpdate} update @param {Members} present */
+const copyPublicMembers = ({members}, present) =>
+  Object.fromEntries(
+    Object.entries(present).filter(
+      ([name]) => members.has(name) && !isKept(members.get(name) ?? {}),
+    ),
+  );
+
+/** A public member that is to be emptied becomes null.
+ * @param {Client} client @param {GeneratedUpdate} update @param {Members} present
+ * @param {Members} record @param {string[]} names */
+async function emptyColumns(client, update, present, record, names) {
+  if (names.length === 0) return;
+  const columns = await requestColumns(client, update.contract, update.collection);
+  for (const name of names) emptyColumn(update, columns, present, record, name);
+}
+
+/** @param {unknown} value @returns {boolean} */
+const hasNull = (value) =>
+  value === null || (typeof value === "object" && Object.values(value).some(hasNull));
+
+/**
+ * Returns the argument `record` of a call, with the public members that it does not name, and
+ * without those that it empties.
+ * @param {Client} client @param {GeneratedUpdate} update @param {Action} call
+ * @param {Members} [earlier] the record of a call before it, which makes the revision that it names
+ * @returns {Promise<Members>}
+ */
+export async function completeRecord(client, update, call, earlier) {
+  const given = Object(call.record);
+  const isUnnamed = (/** @type {string} */ name) => given[name] === undefined;
+  const unnamed = [...update.members].filter(
+    ([name, schema]) => isUnnamed(name) && name !== "remove_files" && !isKept(schema),
+  );
+  if (update.entry.key.some(isUnnamed) || (unnamed.length === 0 && !hasNull(given))) return given;
+  const stored = await client.record(update.collection, await update.makeKey(given), {raw: true});
+  const present = {...update.rename(Object(stored)), ...earlier};
+  const kept = unnamed.map(([name]) => name).filter((name) => (present[name] ?? null) !== null);
+  if (kept.length > 0 && !earlier && Number(call.revision) > present.revision)
+    throw new ArgumentError(["record", kept[0]], "is missing, and the node lacks this revision");
+  /** @type {Members} */
+  const record = Object.fromEntries(kept.map((name) => [name, present[name]]));
+  const emptied = [];
+  for (const [name, value] of Object.entries(restoreCleared(given, present))) {
+    if (value === null && update.members.has(name)) emptied.push(name);
+    else if (value !== undefined) record[name] = value;
+  }
+  await emptyColumns(client, update, present, record, emptied);
+  return Object.fromEntries(
+    Object.entries(record).filter(([name, value]) => value !== null || !update.members.has(name)),
+  );
+}
+
 /**
  * Changes with a removed name, or with two names of one member, keep their names and are refused.
  * @param {GeneratedUpdate} update @param {Members} changes
@@ -103,13 +152,10 @@ export async function prepareUpdate(client, collection, key, changes, {reason} =
   const {action, contract} = await findAction(client, collection);
   const {params} = await client.request(functionPath(action));
   const update = new GeneratedUpdate(collection, contract, params);
-  const stored = await client.record(collection, key);
+  const stored = await client.record(collection, key, {raw: true});
   if (!stored) throw new InputError(`The collection ${collection} has no record ${key}.`);
   const present = update.rename(Object(stored));
-  /** @type {Members} */
-  const record = {};
-  for (const [name, schema] of update.members)
-    if (Object.hasOwn(present, name) && !isKept(schema)) record[name] = present[name];
+  const record = copyPublicMembers(update, present);
 
   const keys = Object.fromEntries(update.entry.key.map((name) => [name, present[name]]));
   const given =
@@ -117,7 +163,7 @@ export async function prepareUpdate(client, collection, key, changes, {reason} =
       ? followRenames(update, changes)
       : await update.stripRecord(client, {...keys, ...changes});
   const emptied = [];
-  for (const [name, value] of Object.entries(given)) {
+  for (const [name, value] of Object.entries(restoreCleared(given, present))) {
     if (value === undefined) continue;
     const schema = update.members.get(name);
     if (!schema || (Object.hasOwn(keys, name) && value !== keys[name]))
@@ -125,10 +171,7 @@ export async function prepareUpdate(client, collection, key, changes, {reason} =
     if (isEmptying(schema, value, present[name])) emptied.push(name);
     else record[name] = value;
   }
-  const columns = emptied.length
-    ? await requestColumns(client, contract.name, collection)
-    : new Map();
-  for (const name of emptied) emptyColumn(update, columns, present, record, name);
+  await emptyColumns(client, update, present, record, emptied);
   const revision = changes.revision ?? present.revision;
   return {action, record, revision, ...(reason !== undefined && {reason})};
 }

@@ -87,3 +87,15 @@ export function isSameValue(a, b) {
     parts.every(([name, part]) => Object.hasOwn(b, name) && isSameValue(part, Object(b)[name]))
   );
 }
+
+/** A program reads a stored `[]` as null, and can write it back.
+ * @param {any} value @param {any} stored @returns {any} */
+export function restoreCleared(value, stored) {
+  if (value === null) return stored !== undefined && isEmptyCell(stored) ? [] : null;
+  if (Array.isArray(value)) return value.map((item, at) => restoreCleared(item, stored?.[at]));
+  if (!isObject(value)) return value;
+  const members = Object.entries(value);
+  return Object.fromEntries(
+    members.map(([name, member]) => [name, restoreCleared(member, Object(stored)[name])]),
+  );
+}

@@ -38,7 +38,7 @@ export async function readStatedEnds(client, kind, keys, isPrivate) {
   try {
     for (const rest = [...new Set(keys)]; rest.length > 0;) {
       const options = {key: rest.splice(0, KEYS_PER_REQUEST), private: isPrivate, linked: true};
-      for await (const row of client.records(kind.collection, options))
+      for await (const row of client.records(kind.collection, {...options, raw: true}))
         ends.set(row.key, findEnd(kind, row));
     }
   } catch (error) {

@@ -95,14 +95,14 @@ export async function sealActions(client, sender, actions, options) {
 
 /**
  * @param {Client} client @param {SignedTransaction} signed @param {string[]} disclosures
- * @param {boolean} [force] @returns {Promise<Accepted>}
+ * @param {SubmitOptions["force"]} [force] @returns {Promise<Accepted>}
  */
 export async function sendTransaction(client, signed, disclosures, force, isRepeated = false) {
   const {id, token} = signed;
   const resend = () => sendTransaction(client, signed, disclosures, force, true);
   try {
     const answer = await client.request("/v1/tokens",
-      {body: joinSdJwt(token, disclosures), query: force ? {force} : {}});
+      {body: joinSdJwt(token, disclosures), query: {force: String(force || "") || undefined}});
     return {...answer, id, resend};
   } catch (error) {
     const problem = error instanceof ApiError ? error.problem : undefined;
@@ -179,7 +179,7 @@ export async function signAndSubmit(client, wallet, actions, options) {
   for (;;) {
     const earlier = await log?.review(deadline, signal);
     if (typeof earlier === "object") return earlier;
-    const adapted = await adaptArguments(client, actions);
+    const adapted = await adaptArguments(client, actions, options.exact);
     const needed = await omitRepeatedValues(client, wallet.keyId, adapted);
     const {sealed, disclosures} = await sealActions(client, wallet.keyId, needed, options);
     const seq = options.seq ?? earlier ?? (await client.member(wallet.keyId)).next_seq;

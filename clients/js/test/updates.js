@@ -57,6 +57,28 @@ assert.deepEqual(await client.record("tools", '[2,"4.5"]'), {
   revision: 2,
 });
 
+const changeTool = (record, revision) => ({
+  action: "update_tool",
+  record: {shelf: 2, name: "4.5", ...record},
+  revision,
+});
+await client.submitAndFollow([changeTool({place: "Loft"}, 2), changeTool({maker: null}, 3)]);
+const {place, maker, prices} = await client.record("tools", '[2,"4.5"]');
+assert.deepEqual([place, maker, prices], ["Loft", undefined, Object.values(padded)]);
+
+// An erased value is null, and reading uses what the wallet may read.
+assert.equal((await read(erased)).name, null);
+assert.equal((await client.history("members", erased)).versions[0].value.name, null);
+const {name: sought} = await read("M036", {private: true});
+assert.ok((await client.keys("members", {q: sought})).includes("M036"));
+assert.ok(Number((await client.totals("members", {of: ["fee"]})).members.fee.sum) > 0);
+await assert.rejects(client.totals("members", {of: ["fee"], private: false}), jot.IncompleteError);
+await Promise.all(
+  [null, undefined, {le: undefined}].map((id) =>
+    assert.rejects(client.list("members", {where: {id}}), jot.InputError),
+  ),
+);
+
 // Records are written back as they were read.
 const records = [
   await read("M031", {}),
@@ -90,5 +112,5 @@ await assert.rejects(update("M034", {name: []}), {path: ["record", "name"]});
 await updateRoom({floor_2: null, size: null, size_2: 30});
 await updateRoom({...(await client.record("rooms", "js")), rent_2: null});
 const {floor, rent, size} = await client.record("rooms", "js");
-assert.deepEqual([floor, rent, size], [undefined, [], []]);
+assert.deepEqual([floor, rent, size], [undefined, null, null]);
 await client.signOut();

@@ -31,6 +31,7 @@ export interface components {
         ActionResult: {
             /** @enum {string} */
             status: "applied" | "refused";
+            doubts?: components["schemas"]["Doubt"][];
             gas: number;
             changes: components["schemas"]["RecordChange"][];
             /** @description As in a failure. */
@@ -680,6 +681,8 @@ export interface components {
             range?: string;
             /** @description Whether the sheet becomes one table with those that have the same columns. */
             join?: boolean;
+            /** @description Whether lists with the same headings become one table. */
+            stack?: boolean;
             /** @description Odd rows that are records. */
             keep_rows?: number[];
             /** @description Further rows that are no records. */
@@ -757,6 +760,17 @@ export interface components {
             milliseconds: number;
             peers: number;
         };
+        /** @description A reason to think that a valid transaction is a mistake. */
+        Doubt: {
+            code: components["schemas"]["ErrorCode"];
+            message: string;
+            coded_message: components["schemas"]["CodedText"];
+            /** @description The index of the action that it is about. */
+            action?: number;
+            collection?: string;
+            key?: string;
+            column?: string;
+        };
         DryRun: {
             height: components["schemas"]["Height"];
             /** @enum {string} */
@@ -765,6 +779,8 @@ export interface components {
             events: components["schemas"]["ContractEvent"][];
             changes: components["schemas"]["RecordChange"][];
             needs_approval: boolean;
+            /** @description A submission would get these, unless other transactions are pending. */
+            doubts: components["schemas"]["Doubt"][];
             failure?: components["schemas"]["Failure"] | components["schemas"]["RuleFailure"];
             /** @description It is present with `each`. */
             results?: components["schemas"]["ActionResult"][];
@@ -772,6 +788,8 @@ export interface components {
         DryRunRequest: {
             wallet: components["schemas"]["Thumbprint"];
             actions: components["schemas"]["Action"][];
+            /** @description The values of the digests in the actions. Without them, those values get no doubts. */
+            disclosures?: string[];
             /** @description Runs each action as a transaction of its own. Without it, at most 64 actions are allowed. */
             each?: boolean;
         };
@@ -971,23 +989,9 @@ export interface components {
             /** @description All blocks up to this height are valid. */
             validated: number;
         };
-        IdentifierDoubt: {
-            text: string;
-            /**
-             * @description A jump would move the running numbers by more than 100. A look-alike differs from a stored value of a unique column, but a reader can take it for that.
-             * @enum {string}
-             */
-            kind: "jump" | "look_alike";
-            /** @description The number that would be next, or the stored value. */
-            other: string;
-            /** @description Of the record that has the stored value. */
-            key?: string;
-        };
         IdentifierRequest: {
             /** @description The only key column, or a unique one. */
             column: string;
-            /** @description The values that the caller wants to save. */
-            texts?: string[];
             /** @description How many of the next numbers the caller wants. The default is 0. */
             count?: number;
         };
@@ -997,7 +1001,6 @@ export interface components {
             next: string[];
             /** @description The typed keys have no common pattern, or its fixed part looks like a date. A person should see `next` first. */
             needs_agreement: boolean;
-            doubts: components["schemas"]["IdentifierDoubt"][];
         };
         ImportChange: {
             /** @description Empty for the whole record. */
@@ -1015,6 +1018,13 @@ export interface components {
             field?: string;
             /** @description Its place among the columns of the field, from 0. */
             position?: number;
+        };
+        /** @description A cell that was changed in the file and in the register. An empty value is absent. */
+        ImportConflict: {
+            member: string;
+            exported?: unknown;
+            present?: unknown;
+            given?: unknown;
         };
         ImportEdit: {
             /** @description As a spreadsheet program shows it. */
@@ -1074,6 +1084,7 @@ export interface components {
         ImportLine: {
             file?: components["schemas"]["ImportLayout"];
             checked?: number;
+            question?: components["schemas"]["ImportQuestion"];
             public?: components["schemas"]["ImportPublicText"][];
             rows?: components["schemas"]["ImportRow"][];
             refusal?: components["schemas"]["ImportRemark"];
@@ -1113,6 +1124,10 @@ export interface components {
             /** @description It is proposed for times without a zone, unless `time_zone` is given. */
             own_time_zone?: string;
             add_unnumbered?: boolean;
+            /** @description Each column that would replace stored values gets a `question`, unless `maps` names it. */
+            changes?: boolean;
+            /** @description `true`, or the codes of the doubts that make no row faulty, with commas between them. */
+            force?: string;
             /** @description Rows without a running number are not compared with the records. */
             known_new?: boolean;
             allow_revert?: boolean;
@@ -1155,8 +1170,15 @@ export interface components {
             given?: components["schemas"]["Action"];
             record?: string;
             changes?: components["schemas"]["ImportChange"][];
-            /** @description Repeating the action is safe. */
-            only_assigns?: boolean;
+            conflicts?: components["schemas"]["ImportConflict"][];
+            /** @description The codes of the warnings that make the row faulty, unless the option `force` or `keep_rows` answers them. */
+            doubts?: string[];
+            /** @description The parameter `force` of its transaction needs these codes. */
+            force?: string[];
+            /** @description The ledger shows that the row is not saved, whatever was sent earlier. */
+            decided_by_record?: boolean;
+            /** @description The block of the last change of `record`. */
+            record_height?: components["schemas"]["Height"];
             /** @description How many earlier rows without a running number have the same values. The default is 0. */
             occurrence?: number;
             /** @description Send the row after all with a lower level, for example because it refers to them. The default is 0. */
@@ -1625,6 +1647,8 @@ export interface components {
             name?: string;
             failure?: components["schemas"]["Failure"];
             receipt?: components["schemas"]["Receipt"];
+            /** @description All that `force` has not answered. The error has the code of the first. */
+            doubts?: components["schemas"]["Doubt"][];
             /** @description With `accounts_unavailable`, it says what the node lacks. */
             state?: string;
             /** @description The column or argument that the plain API refuses. */
@@ -3441,6 +3465,8 @@ export interface components {
             _missing?: {
                 [key: string]: string;
             };
+            /** @description The columns whose values a sign-off of the record does not cover. */
+            _unsigned?: string[];
         } & {
             [key: string]: unknown;
         };
@@ -3650,6 +3676,7 @@ export type DisclosureList = components['schemas']['DisclosureList'];
 export type DisclosureRequest = components['schemas']['DisclosureRequest'];
 export type Disclosures = components['schemas']['Disclosures'];
 export type Download = components['schemas']['Download'];
+export type Doubt = components['schemas']['Doubt'];
 export type DryRun = components['schemas']['DryRun'];
 export type DryRunRequest = components['schemas']['DryRunRequest'];
 export type Empty = components['schemas']['Empty'];
@@ -3676,12 +3703,12 @@ export type Height = components['schemas']['Height'];
 export type History = components['schemas']['History'];
 export type HistoryPath = components['schemas']['HistoryPath'];
 export type HistoryStatus = components['schemas']['HistoryStatus'];
-export type IdentifierDoubt = components['schemas']['IdentifierDoubt'];
 export type IdentifierRequest = components['schemas']['IdentifierRequest'];
 export type Identifiers = components['schemas']['Identifiers'];
 export type ImportChange = components['schemas']['ImportChange'];
 export type ImportChoice = components['schemas']['ImportChoice'];
 export type ImportColumn = components['schemas']['ImportColumn'];
+export type ImportConflict = components['schemas']['ImportConflict'];
 export type ImportEdit = components['schemas']['ImportEdit'];
 export type SheetPicture = components['schemas']['SheetPicture'];
 export type SheetPictureTable = components['schemas']['SheetPictureTable'];

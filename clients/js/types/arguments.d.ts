@@ -1,10 +1,10 @@
 import type { Client } from "./client.js";
 import type { Action } from "./types.js";
 /**
- * Pads decimals, and lets a generated update take a record as it was read.
- * @param {Client} client @param {Action[]} actions
+ * Pads decimals.  A generated update can have a record as it was read, or only some of its members.
+ * @param {Client} client @param {Action[]} actions @param {boolean} [isExact]
  */
-export declare function adaptArguments(client: Client, actions: Action[]): Promise<Action[]>;
+export declare function adaptArguments(client: Client, actions: Action[], isExact?: boolean): Promise<Action[]>;
 /**
  * Returns the body of a request for a dry run.
  * @param {Client} client @param {string} wallet @param {Action[]} actions @param {boolean} [each]

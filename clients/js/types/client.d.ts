@@ -57,14 +57,14 @@ export declare class Client {
      * @param {string} collection @param {string} key @param {T.RecordOptions} options
      * @returns {Promise<V | undefined>}
      */
-    record<V = T.Json>(collection: string, key: string, { private: isPrivate, signal, current }?: T.RecordOptions): Promise<V | undefined>;
+    record<V = T.Json>(collection: string, key: string, { private: isPrivate, signal, current, raw }?: T.RecordOptions): Promise<V | undefined>;
     /**
      * Returns one page.  It can be short or empty although `next` leads to more records.
      * @template [V=T.Json]
      * @param {string} collection @param {T.ListOptions} options
      * @returns {Promise<T.Page & {records: T.Row<V>[], total?: number}>}
      */
-    list<V = T.Json>(collection: string, { private: isPrivate, signal, where, ...rest }?: T.ListOptions): Promise<T.Page & {
+    list<V = T.Json>(collection: string, { private: chosen, signal, where, raw, ...rest }?: T.ListOptions): Promise<T.Page & {
         records: T.Row<V>[];
         total?: number;
     }>;
@@ -84,7 +84,7 @@ export declare class Client {
     keys(collection: string, options?: T.ListOptions): Promise<string[]>;
     /**
      * Counts and adds up all matches, also in groups.  It ignores the options that choose an order or
-     * a page.  Throws ApiError with the code `too_many_groups` or `total_overflow`.
+     * a page.  Throws IncompleteError, or ApiError with the code `too_many_groups` or `total_overflow`.
      * @param {string} collection @param {T.TotalsOptions} options @returns {Promise<T.Totals>}
      */
     totals(collection: string, options?: T.TotalsOptions): Promise<T.Totals>;
@@ -94,7 +94,7 @@ export declare class Client {
      * @param {string} collection @param {string} key @param {T.HistoryOptions} options
      * @returns {Promise<T.Page & {versions: T.Version<V>[]}>}
      */
-    history<V = T.Json>(collection: string, key: string, { private: isPrivate, signal, ...query }?: T.HistoryOptions): Promise<T.Page & {
+    history<V = T.Json>(collection: string, key: string, { private: isPrivate, signal, raw, ...query }?: T.HistoryOptions): Promise<T.Page & {
         versions: T.Version<V>[];
     }>;
     /**
@@ -102,7 +102,7 @@ export declare class Client {
      * although `next` leads to more.
      * @param {T.ChangeLogOptions} options @returns {Promise<T.ChangeLogPage>}
      */
-    changeLog({ private: isPrivate, signal, ...query }?: T.ChangeLogOptions): Promise<T.ChangeLogPage>;
+    changeLog({ private: isPrivate, signal, raw, ...query }?: T.ChangeLogOptions): Promise<T.ChangeLogPage>;
     /**
      * @param {T.PageOptions & {wallet?: string, refused?: boolean}} options
      * @returns {Promise<T.Page & {transactions: T.TransactionSummary[]}>}

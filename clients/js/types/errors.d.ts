@@ -26,6 +26,9 @@ export declare class LostError extends JotchainError {
 /** A certificate needs a record that is not final yet.  The same call succeeds later. */
 export declare class NotFinalError extends JotchainError {
 }
+/** A total lacks private values that the caller cannot read. */
+export declare class IncompleteError extends JotchainError {
+}
 /** A function has a different version from the one for which its arguments were entered. */
 export declare class FunctionChangedError extends JotchainError {
 }
@@ -49,6 +52,16 @@ export declare class ApiError extends JotchainError {
     problem: Problem;
     status: number;
     code: string | undefined;
+    /** The option `force` answers them. */
+    doubts: {
+        code: import("../types/api.js").components["schemas"]["ErrorCode"];
+        message: string;
+        coded_message: import("../types/api.js").components["schemas"]["CodedText"];
+        action?: number;
+        collection?: string;
+        key?: string;
+        column?: string;
+    }[];
     retryAfterSeconds: number;
     /** @param {Problem} problem @param {number} retryAfterSeconds */
     constructor(problem: Problem, retryAfterSeconds: number);

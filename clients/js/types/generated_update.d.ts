@@ -5,6 +5,8 @@ export type Members = Record<string, any>;
 export declare class GeneratedUpdate {
     #private;
     collection: string;
+    /** @type {string} */
+    contract: string;
     /**
      * The description of the collection.
      * @type {{key: string[], schema: Schema, was: Record<string, string[]>, removed: string[],

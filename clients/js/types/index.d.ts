@@ -8,7 +8,7 @@ export { Client } from "./client.js";
 export { createProof } from "./create_proof.js";
 export { isSiteUrl, isTranscript, verifyCredential } from "./credential.js";
 export { isSealed } from "./disclosures.js";
-export { ApiError, ArgumentError, CertificateError, FunctionChangedError, InputError, JotchainError, LostError, NetworkError, NewReadersError, NotFinalError, RefusedError, SignedOutError, UnconfirmedError, VerificationError, WrongOrganisationError, WrongPassphraseError, } from "./errors.js";
+export { ApiError, ArgumentError, CertificateError, FunctionChangedError, IncompleteError, InputError, JotchainError, LostError, NetworkError, NewReadersError, NotFinalError, RefusedError, SignedOutError, UnconfirmedError, VerificationError, WrongOrganisationError, WrongPassphraseError, } from "./errors.js";
 export { watchEvents } from "./events.js";
 export { fileDetails, fileLimits, isFile } from "./file_values.js";
 export { downloadFile, uploadFile } from "./files.js";

@@ -1,12 +1,21 @@
 import type { Client } from "./client.js";
 import type { Members } from "./generated_update.js";
 import type { Action, FollowOptions, SubmitOptions } from "./types.js";
+import { GeneratedUpdate } from "./generated_update.js";
 export type Column = {
     name: string;
     presence: string;
     replaces: string;
     successor: string;
 };
+/**
+ * Returns the argument `record` of a call, with the public members that it does not name, and
+ * without those that it empties.
+ * @param {Client} client @param {GeneratedUpdate} update @param {Action} call
+ * @param {Members} [earlier] the record of a call before it, which makes the revision that it names
+ * @returns {Promise<Members>}
+ */
+export declare function completeRecord(client: Client, update: GeneratedUpdate, call: Action, earlier?: Members): Promise<Members>;
 /**
  * Returns the action that `updateRecord` submits.
  * @param {Client} client @param {string} collection @param {string} key @param {Members} changes

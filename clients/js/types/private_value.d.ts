@@ -45,3 +45,6 @@ export declare const isEmptyCell: (cell: unknown) => boolean;
 export declare const listChanged: (before: Map<string, unknown>, after: Map<string, unknown>) => string[];
 /** Compares private values by their digests. @param {any} a @param {any} b @returns {boolean} */
 export declare function isSameValue(a: any, b: any): boolean;
+/** A program reads a stored `[]` as null, and can write it back.
+ * @param {any} value @param {any} stored @returns {any} */
+export declare function restoreCleared(value: any, stored: any): any;

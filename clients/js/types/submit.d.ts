@@ -25,9 +25,9 @@ export declare function sealActions(client: Client, sender: string, actions: Act
 }>;
 /**
  * @param {Client} client @param {SignedTransaction} signed @param {string[]} disclosures
- * @param {boolean} [force] @returns {Promise<Accepted>}
+ * @param {SubmitOptions["force"]} [force] @returns {Promise<Accepted>}
  */
-export declare function sendTransaction(client: Client, signed: SignedTransaction, disclosures: string[], force?: boolean, isRepeated?: boolean): Promise<Accepted>;
+export declare function sendTransaction(client: Client, signed: SignedTransaction, disclosures: string[], force?: SubmitOptions["force"], isRepeated?: boolean): Promise<Accepted>;
 /**
  * Returns another token each time.  The payload has no member for a nonce, so random whitespace
  * follows it.

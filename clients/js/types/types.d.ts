@@ -113,8 +113,10 @@ export interface SubmitOptions extends Abortable {
     }[];
     /** Signs even if an earlier version of a function kept an argument within the organisation. */
     acceptNewReaders?: boolean;
-    /** Only for a `Wallet`: prevents the error `stops_network`. */
-    force?: boolean;
+    /** A generated update empties the public columns that it does not name. */
+    exact?: boolean;
+    /** Not for a terminal: the codes of the doubts that the caller has answered, or true for all. */
+    force?: boolean | string[];
     /** Not for a terminal: the number of the transaction.  By default, the client asks the node. */
     seq?: number;
     /** Not for a terminal: the `mark` of the entry of the inbox that the actions accept. */
@@ -202,15 +204,20 @@ export interface FollowOptions extends Abortable {
     onChange?: (transaction: Transaction) => void;
 }
 export type TransactionSummary = Api.TransactionSummary;
+/** A reason to think that a valid transaction is a mistake. */
+export type Doubt = Api.Doubt;
 export type Outcome = Api.ActionResult;
-export type DryRun = Outcome & Pick<Api.DryRun, "height" | "results"> & {
+export type DryRun = Outcome & Pick<Api.DryRun, "height" | "results" | "doubts"> & {
     events: Receipt["events"];
     failure?: Partial<Failure>;
     needs_approval?: boolean;
 };
 export interface ReadOptions extends Abortable {
-    /** Reveals private values.  The wallet needs the role `reads_COLLECTION`. */
+    /** Reveals private values.  The wallet needs the role `reads_COLLECTION`.  By default, a search
+     * and totals use those that it may read. */
     private?: boolean;
+    /** Keeps `[]` for an emptied or erased private value, as the ledger has it, in place of null. */
+    raw?: boolean;
 }
 export interface RecordOptions extends ReadOptions {
     /** Returns the current form, as lists do, instead of what is stored.  Needs the read model. */
@@ -247,7 +254,7 @@ export interface ListOptions extends ReadOptions, PageOptions {
     where?: Record<string, Filter>;
     /** The name of a view of the contract. */
     view?: string;
-    /** The reader's day for views and derived columns, as YYYY-MM-DD.  The default is that in UTC. */
+    /** The reader's day for views and derived columns, as YYYY-MM-DD.  The default is that of the contract. */
     today?: string;
     /** Lets `q` also search the titles of the records that a record refers to. */
     titles?: boolean;
@@ -263,6 +270,8 @@ export interface ListOptions extends ReadOptions, PageOptions {
     with_undecided?: boolean;
 }
 export interface TotalsOptions extends ListOptions {
+    /** Prevents IncompleteError.  `lacking` and `undecided` then count what is left out. */
+    partial?: boolean;
     /** MEMBER, or `month:MEMBER` or `year:MEMBER` for a date, or for a time in `utc_offset`. */
     group?: string;
     /** A zone such as Europe/Berlin, with its summer time.  It replaces `utc_offset`. */

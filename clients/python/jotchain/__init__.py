@@ -2,7 +2,8 @@
 """A client for the HTTP API of a jotchain node, and a verifier of its proofs."""
 from .client import Client
 from .disclosures import is_sealed
-from .errors import (ApiError, ArgumentError, CertificateError, InputError, JotchainError, LostError, NetworkError, NewReadersError,
+from .errors import (ApiError, ArgumentError, CertificateError, IncompleteError, InputError, JotchainError, LostError,
+                     NetworkError, NewReadersError,
                      RefusedError, SignedOutError, UnconfirmedError, VerificationError, WrongOrganisationError,
                      WrongPassphraseError)
 from .files import file_details

@@ -7,8 +7,9 @@ import time
 from . import files
 from .arguments import adapt_arguments
 from .changes import read_changes
+from .cleared_values import null_cleared
 from .disclosures import digest_of, find_digests, join_sd_jwt, reveal_answer
-from .errors import ApiError, InputError, SignedOutError, verify
+from .errors import ApiError, IncompleteError, InputError, SignedOutError, verify
 from .events import EventStream
 from .native_values import write_native_values
 from .partial_update import prepare_update
@@ -96,45 +97,77 @@ class Client:
         """Returns an organisation with its `staff`."""
         return self.request(api_path("organisations", organisation_id))
 
-    def record(self, collection, key, *, private=False, current=False):
+    def record(self, collection, key, *, private=False, current=False, raw=False):
         """Returns the value of a record, or None if it does not exist.  With `current`, it has the form that lists
-        show, and not the stored one."""
+        show, and not the stored one.  With `raw`, an emptied or erased private value is `[]`, and not None."""
         if current:
-            return next((row["value"] for row in self.list(collection, private=private, key=[key])["records"]), None)
+            rows = self.list(collection, private=private, raw=raw, key=[key])["records"]
+            return next((row["value"] for row in rows), None)
         try:
             answer = self.request(api_path("private" if private else "state", collection, key))
         except ApiError as error:
             if error.is_absent:
                 return None
             raise
-        return reveal_answer(answer)["value"] if private else answer
+        row = reveal_answer(answer) if private else {"value": answer}
+        null_cleared(self, collection, [] if raw else [row])
+        return row["value"]
 
-    def list(self, collection, *, private=False, where=None, **query):
+    def _request_allowed(self, private, needs_values, paths, query):
+        """Unless the caller has chosen, it uses the private values that the wallet may read."""
+        public_path, private_path = paths
+        if private is None and needs_values and self._session:
+            try:
+                return self.request(private_path, query)
+            except ApiError as error:
+                if error.status != 403:
+                    raise
+        return self.request(private_path if private else public_path, query)
+
+    def list(self, collection, *, private=None, where=None, raw=False, **query):
         """Returns one page.  It can be short or empty although `next` leads to more records."""
-        path = api_path("private" if private else "records", collection)
-        return reveal_answer(self.request(path, _add_conditions(query, where)))
+        paths = api_path("records", collection), api_path("private", collection)
+        page = reveal_answer(self._request_allowed(private, query.get("q"), paths, _add_conditions(query, where)))
+        null_cleared(self, collection, [] if raw else page["records"])
+        return page
 
-    def totals(self, collection, *, private=False, where=None, group=None, of=(), **query):
+    def totals(self, collection, *, private=None, where=None, group=None, of=(), partial=False, **query):
         """Counts all matches, and adds up the members in `of`.  `group` is MEMBER, "month:MEMBER" or "year:MEMBER".
-        Decimals are exact texts."""
+        Decimals are exact texts.  `partial` prevents IncompleteError."""
         query |= {"group": group, "of": of if isinstance(of, str) else ",".join(of)}
-        path = api_path("totals", collection) + ("/private" if private else "")
-        return self.request(path, _add_conditions(query, where))
+        path = api_path("totals", collection)
+        totals = self._request_allowed(private, True, (path, path + "/private"), _add_conditions(query, where))
+        if _lacks_values(totals) and not partial:
+            raise IncompleteError("The totals need private values that you cannot read here. "
+                                  "To get the totals of the other values, pass partial=True.")
+        return totals
 
     def records(self, collection, *, limit=500, **options):
         """Yields the records of all pages, each key once.  `limit` is the size of a page."""
         return _iterate_records(lambda query: self.list(collection, limit=limit, **query), options)
 
-    def history(self, collection, key, *, private=False, **options):
+    def history(self, collection, key, *, private=False, raw=False, **options):
         """Yields the versions of a record, the newest first."""
         path = api_path("private", collection, key, "history") if private else api_path("history", collection, key)
-        return _iterate("versions", lambda query: reveal_answer(self.request(path, query)), options)
 
-    def change_log(self, *, private=False, since=None, **options):
+        def read_page(query):
+            page = reveal_answer(self.request(path, query))
+            null_cleared(self, collection, [] if raw else page["versions"])
+            return page
+        return _iterate("versions", read_page, options)
+
+    def change_log(self, *, private=False, since=None, raw=False, **options):
         """Yields the changes of a period with their authors and reasons, the newest first.  `since` is the parameter
         `from` of the API, which is a keyword in Python."""
         path = "/v1/change-log/private" if private else "/v1/change-log"
-        return _iterate("changes", lambda query: reveal_answer(self.request(path, query)), {"from": since, **options})
+
+        def read_page(query):
+            page = reveal_answer(self.request(path, query))
+            for name in () if raw else {change["collection"] for change in page["changes"]}:
+                null_cleared(self, name, [one for one in page["changes"] if one["collection"] == name],
+                             ("before", "after"))
+            return page
+        return _iterate("changes", read_page, {"from": since, **options})
 
     def transactions(self, **options):
         return _iterate("transactions", lambda query: self.request("/v1/transactions", query), options)
@@ -167,7 +200,8 @@ class Client:
     def submit(self, *actions, wallet=None, idempotency_key=None, accept_new_readers=False, force=False):
         """Submits one transaction, by default for the wallet that is signed in.  Returns the answer with its `id`.
         If an earlier call with the same `idempotency_key` was accepted, returns its transaction.
-        `accept_new_readers` prevents NewReadersError, and `force` the error `stops_network`."""
+        `accept_new_readers` prevents NewReadersError.  `force` has the codes of the doubts that the caller has
+        answered, or is True for all."""
         wallet = wallet or self._require_session().wallet
         with self._submitting:
             return Submission(self, wallet, write_native_values(actions), idempotency_key,
@@ -188,11 +222,12 @@ class Client:
         return action if reason is None else action | {"reason": reason}
 
     def update(self, collection, key, changes, *, reason=None, until="final", timeout_seconds=600,
-               accept_new_readers=False):
+               accept_new_readers=False, force=False):
         """Changes only the given members, and returns the transaction as `follow` does.  None empties a member.  If
         `changes` has a `revision`, the record must still have it."""
         return self.submit_and_follow(self.prepare_update(collection, key, changes, reason=reason), until=until,
-                                      timeout_seconds=timeout_seconds, accept_new_readers=accept_new_readers)
+                                      timeout_seconds=timeout_seconds, accept_new_readers=accept_new_readers,
+                                      force=force)
 
     def upload(self, path, **options):
         """Returns the value for the argument of an action.  `action` and `argument`, such as "record.report", decide
@@ -239,7 +274,17 @@ class Client:
 def _add_conditions(query, where):
     if query.get("key") is not None:
         query["key"] = query["key"] or ""  # Without `key`, the node would take all records.
-    return query | dict(_write_filters(where or {}))
+    query = query | dict(_write_filters(where or {}))
+    for name, value in query.items():
+        if "." in name and value is None:
+            raise InputError(f'The filter {name} has no value. Use {{"empty": True}} to find empty ones.')
+    return query
+
+
+def _lacks_values(totals):
+    """Erased values do not count, because they are missing for every reader."""
+    return totals.get("undecided", 0) > totals.get("undecided_erased", 0) or any(
+        part.get("lacking") for part in [*totals["members"].values(), *totals.get("groups", ())])
 
 
 def _write_filters(where):

@@ -37,6 +37,10 @@ class SignedOutError(JotchainError):
     """Nobody is signed in, or the session has ended."""
 
 
+class IncompleteError(JotchainError):
+    """A total lacks private values that the caller cannot read."""
+
+
 class LostError(JotchainError):
     """The node had accepted a transaction, but it is no longer valid."""
 
@@ -64,6 +68,7 @@ class ApiError(JotchainError):
         super().__init__(problem.get("detail") or problem.get("title") or f"The node has answered with {status}.")
         self.status, self.problem, self.retry_after_seconds = status, problem, retry_after_seconds
         self.code = problem.get("name") or problem.get("code")
+        self.doubts = problem.get("doubts", [])
         # The 404 of a proxy, or that for an unknown endpoint, only shows that the address is wrong.
         self.is_absent = (status == 404 and str(problem.get("type")).startswith("/v1/errors/")
                           and not str(problem.get("detail")).startswith("No such endpoint"))

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The action `update` of a collection (docs/CONTRACTS.md, "Generated actions")."""
 from typing import Any, NamedTuple
-from urllib.parse import quote
 
+from .cleared_values import request_contracts_of, restore_cleared
 from .disclosures import find_digests
 from .encoding import canonical_json, sha256
 
@@ -15,6 +15,7 @@ class GeneratedUpdate(NamedTuple):
     collection: str
     entry: Document  # the description of the collection
     schema: Document  # of the argument `record`
+    contract: str
 
     def make_key(self, record: Document) -> str:
         parts = [record.get(member) for member in self.entry["key"]]
@@ -43,17 +44,13 @@ class GeneratedUpdate(NamedTuple):
             if any(find_digests(present.get(name)) and present[name] != given[name] for name in fixed):
                 present = self._read(client, given, private=True)
             if present.get("revision") == given["revision"]:  # Otherwise the contract reports the conflict.
-                fixed = {name for name in fixed if given[name] == present.get(name)}
+                fixed = {name for name in fixed
+                         if restore_cleared(given[name], present.get(name)) == present.get(name)}
         return {name: value for name, value in given.items() if name not in fixed}
 
     def _read(self, client: Any, record: Document, *, private: bool) -> Document:
-        stored = client.record(self.collection, self.make_key(record), private=private)
+        stored = client.record(self.collection, self.make_key(record), private=private, raw=True)
         return {**self.entry.get("defaults", {}), **self.rename(stored or {})}
-
-
-def request_contracts_of(client: Any, collection: str) -> list[Document]:
-    """Returns the contracts that describe a collection."""
-    return list(client.request("/v1/contracts?collection=" + quote(collection, safe=""))["contracts"])
 
 
 def find_generated_update(client: Any, function: Document) -> GeneratedUpdate | None:
@@ -65,5 +62,5 @@ def find_generated_update(client: Any, function: Document) -> GeneratedUpdate | 
             if action.get("verb") != "update":
                 return None
             return GeneratedUpdate(action["collection"], contract["collections"][action["collection"]],
-                                   function["params"]["properties"]["record"])
+                                   function["params"]["properties"]["record"], owner)
     return None

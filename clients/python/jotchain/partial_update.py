@@ -1,23 +1,23 @@
 # SPDX-License-Identifier: Apache-2.0
 """Makes the action that changes some members of a record.  The generated update keeps private members and files that
 it is not given, but needs the other ones again."""
-from http import HTTPStatus
 from typing import Any
 
-from .errors import ApiError, ArgumentError, InputError
-from .generated_update import Document, GeneratedUpdate, request_contracts_of
+from .cleared_values import request_contracts_of, restore_cleared
+from .errors import ArgumentError, InputError
+from .generated_update import Document, GeneratedUpdate
 from .schema import find_private_schema
 from .transport import api_path, function_path
 
 
-def _find_update(client: Any, collection: str) -> tuple[str, str, GeneratedUpdate]:
-    """Also returns the names of the contract and of the action."""
+def _find_update(client: Any, collection: str) -> tuple[str, GeneratedUpdate]:
+    """Also returns the name of the action."""
     for contract in request_contracts_of(client, collection):
         for name, action in contract.get("description", {}).get("actions", {}).items():
             if "retired" not in contract and (action.get("verb"), action.get("collection")) == ("update", collection):
                 schema = client.request(function_path(name))["params"]["properties"]["record"]
                 entry = contract["collections"][collection]
-                return contract["name"], name, GeneratedUpdate(collection, entry, schema)
+                return name, GeneratedUpdate(collection, entry, schema, contract["name"])
     raise InputError(f"No contract has a generated update for {collection}. Check the name, or use `submit`.")
 
 
@@ -37,22 +37,11 @@ def _empty_member(update: GeneratedUpdate, record: Document, name: str) -> None:
     if is_optional and "@file" in schema.get("properties", {}):
         record["remove_files"] = [*record.get("remove_files", ()), name]
     elif is_optional and not _is_kept(schema) and name not in update.entry.get("defaults", {}):
-        record.pop(name, None)
+        record[name] = None
     elif schema["type"] == "array" and (is_optional or not find_private_schema(schema)):
         record[name] = []
     else:
         raise ArgumentError(("record", name), "cannot be empty")
-
-
-def _request_columns(client: Any, contract: str, collection: str) -> dict[str, Document]:
-    """Returns no columns if the node is too old to describe them."""
-    try:
-        tables = client.request(api_path("registers", contract))["tables"]
-    except ApiError as error:
-        if error.status != HTTPStatus.NOT_FOUND:
-            raise
-        return {}
-    return {column["name"]: column for table in tables if table["name"] == collection for column in table["columns"]}
 
 
 def _is_emptying(schema: Document, value: Any, stored: Any) -> bool:
@@ -81,9 +70,43 @@ def _empty_column(update: GeneratedUpdate, columns: dict[str, Document], present
         _empty_member(update, record, name)
 
 
+def _empty_columns(client: Any, update: GeneratedUpdate, present: Document, record: Document, names: list[str]) -> None:
+    """A public member that is to be emptied becomes None."""
+    tables = client.request(api_path("registers", update.contract))["tables"] if names else []
+    columns = {one["name"]: one for table in tables if table["name"] == update.collection for one in table["columns"]}
+    for name in names:
+        _empty_column(update, columns, present, record, name)
+
+
+def _has_none(value: Any) -> bool:
+    parts = value.values() if isinstance(value, dict) else value if isinstance(value, list) else ()
+    return value is None or any(map(_has_none, parts))
+
+
+def complete_record(client: Any, update: GeneratedUpdate, call: Document, earlier: Document | None) -> Document:
+    """Returns the argument `record` of a call, with the public members that it does not name, and without those that
+    it empties.  `earlier` is that of a call before it, which makes the revision that it names."""
+    given: Document = call["record"]
+    members = update.schema["properties"]
+    unnamed = [name for name in members if name not in given and name != "remove_files" and not _is_kept(members[name])]
+    if not given.keys() >= {*update.entry["key"]} or not (unnamed or _has_none(given)):
+        return given
+    present = update.rename(client.record(update.collection, update.make_key(given), raw=True) or {})
+    if earlier is not None:
+        present |= dict.fromkeys(members) | earlier
+    record = {name: present[name] for name in unnamed if present.get(name) is not None}
+    if record and earlier is None and call["revision"] > present["revision"]:
+        raise ArgumentError(("record", min(record)), "is missing, and the node lacks this revision")
+    given = restore_cleared(given, present)
+    emptied = [name for name, value in given.items() if value is None and name in members]
+    record |= {name: value for name, value in given.items() if name not in emptied}
+    _empty_columns(client, update, present, record, emptied)
+    return {name: value for name, value in record.items() if value is not None or name not in members}
+
+
 def prepare_update(client: Any, collection: str, key: str, changes: Document) -> Document:
-    contract, action, update = _find_update(client, collection)
-    stored = client.record(collection, key)
+    action, update = _find_update(client, collection)
+    stored = client.record(collection, key, raw=True)
     if stored is None:
         raise InputError(f"The collection {collection} has no record {key}.")
     present, members = update.rename(stored), update.schema["properties"]
@@ -94,14 +117,12 @@ def prepare_update(client: Any, collection: str, key: str, changes: Document) ->
     elif len(renamed := update.rename(changes)) == len(changes):  # otherwise a name is refused below
         changes = renamed
     emptied = []
-    for name, value in changes.items():
+    for name, value in restore_cleared(changes, present).items():
         if name not in members or (name in update.entry["key"] and value != present[name]):
             raise ArgumentError(("record", name), f"is not a member that {action} can change")
         if _is_emptying(members[name], value, present.get(name)):
             emptied.append(name)
         else:
             record[name] = value
-    columns = _request_columns(client, contract, collection) if emptied else {}
-    for name in emptied:
-        _empty_column(update, columns, present, record, name)
+    _empty_columns(client, update, present, record, emptied)
     return {"action": action, "record": record, "revision": revision}

@@ -2,7 +2,7 @@
 """Signs and submits actions so that they apply once.  docs/API.md, "Exactly once", has the rules."""
 import secrets
 import time
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import Any
 
 from .arguments import adapt_arguments
@@ -37,7 +37,7 @@ class Submission:
     """One call of `Client.submit`."""
 
     def __init__(self, client: Any, wallet: Wallet, actions: Sequence[Document], key: str | None, *,
-                 accepts_new_readers: bool, force: bool) -> None:
+                 accepts_new_readers: bool, force: bool | Iterable[str]) -> None:
         self._accepts_new_readers, self._force = accepts_new_readers, force
         self._client, self._wallet, self._actions = client, wallet, actions
         self._log = None if key is None else AttemptLog(client.network_id(), self._member()["id"], key, actions)

@@ -61,8 +61,9 @@ def seal_actions(client, actions, function_of=None):
 def send_transaction(client, token, disclosures, force=False):
     """Never signs again after a failure: a node could pretend one, and then have the actions executed twice."""
     transaction_id = sha256(token).hex()
+    codes = "true" if force is True else force if isinstance(force, str) else ",".join(force or ())
     try:
-        return client.request("/v1/tokens", {"force": "true" if force else None},
+        return client.request("/v1/tokens", {"force": codes or None},
                               join_sd_jwt(token, disclosures)) | {"id": transaction_id}
     except (ApiError, NetworkError, VerificationError) as error:
         if isinstance(error, ApiError) and "failure" in error.problem:

@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "programs/jotchain/cli/submit_actions.hpp"
 
+#include <termios.h>
+#include <unistd.h>
 #include <algorithm>
+
 #include <chrono>
 #include <utility>
 
+#include "api/admission/doubts.hpp"
 #include "client/changes/rule_changes.hpp"
 #include "client/client.hpp"
 #include "client/open_changes.hpp"
 #include "client/submitting/writing.hpp"
 #include "client/wallets/wallet_files.hpp"
+#include "programs/jotchain/cli/confirm.hpp"
 #include "programs/jotchain/cli/io.hpp"
 
 namespace programs {
@@ -30,6 +35,25 @@ const char* describe_private_copies(const Json& transaction) {
 
 }  // namespace
 
+void add_force_option(cli::Command& command, cli::CommonOptions& common) {
+    command.add_flag("--force", common.force,
+                     "save although the node has doubts. --force=CODE answers only the doubt with "
+                     "the code that the refusal names.");
+}
+
+DoubtAnswers answer_doubts(const cli::CommonOptions& common) {
+    const auto force = api::Force::parse(common.force);
+    if (!force) throw UsageError{"--force " + force.error()};
+    DoubtAnswers answers{force->to_parameter()};
+    if (::isatty(STDIN_FILENO) == 1 && ::isatty(STDERR_FILENO) == 1)
+        answers.ask = [](const std::string& doubts) {
+            print_error(doubts);
+            ::tcflush(STDIN_FILENO, TCIFLUSH);  // a yes that was typed ahead does not count
+            return ask_yes("Save it anyway?", "nothing was saved", "In a script, pass --force.");
+        };
+    return answers;
+}
+
 bool submit_actions(const cli::CommonOptions& common, std::vector<Json> actions,
                     const WaitOptions& options, const std::string& idempotency_key) {
     (void)common.node();  // if there is no node, do not ask for the passphrase
@@ -48,7 +72,7 @@ bool submit_actions(const cli::CommonOptions& common, jose::Signer& signer,
     };
     const auto [submitted, found] = write_actions(signer, node, std::move(actions),
                                                   {.idempotency_key = idempotency_key,
-                                                   .force = common.force,
+                                                   .answers = answer_doubts(common),
                                                    .no_wait = options.no_wait,
                                                    .block_seconds = options.block_seconds,
                                                    .final_seconds = options.final_seconds,

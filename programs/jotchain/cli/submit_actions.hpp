@@ -13,8 +13,11 @@
 
 namespace programs {
 
-inline constexpr const char* kForceHelp =
-    "make the change even if the network loses a witness or a miner that it needs";
+/// Adds --force to a command that writes.
+void add_force_option(cli::Command& command, cli::CommonOptions& common);
+/// Returns the answers of --force.  On a terminal, the user is asked about the other doubts.
+/// Throws UsageError if a code is unknown.
+client::DoubtAnswers answer_doubts(const cli::CommonOptions& common);
 
 /// How long a command waits after it has submitted a transaction.
 struct WaitOptions {

@@ -275,6 +275,17 @@ Option Command::add_flag(const std::string& name, std::optional<bool>& value, st
     return add_negatable(info);
 }
 
+Option Command::add_flag(const std::string& name, std::string& value, std::string help) {
+    auto& info = add_info(OptionInfo::Kind::flag, name, std::move(help), "");
+    auto* option = app_->add_flag(name)->description(info.help)->take_all();
+    option->each([&value](const std::string& given) {
+        value = value.empty() || given == "true" ? given
+                : value == "true"                ? value
+                                                 : value + ',' + given;
+    });
+    return {option, info};
+}
+
 Option Command::add_negatable(OptionInfo& info) {
     return {app_->add_flag(info.name + ",!" + info.negation())->description(info.help), info};
 }

@@ -76,6 +76,9 @@ class Command {
     /// An option that may be repeated, or all remaining arguments.
     Option add_list(const std::string& name, std::vector<std::string>& values, std::string help);
     Option add_flag(const std::string& name, bool& value, std::string help);
+    /// An option whose value is optional, and follows `=`.  Without one, it gives `true`.  The
+    /// values of a repeated option are joined by commas.
+    Option add_flag(const std::string& name, std::string& value, std::string help);
     /// A setting that can be on, off or `auto`, which leaves the variable empty.
     Option add_flag(const std::string& name, std::optional<bool>& value, std::string help);
     template <std::integral Number>

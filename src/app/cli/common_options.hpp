@@ -18,7 +18,7 @@ struct CommonOptions : client::WalletLocation {
 
     std::string node_url;  // of --node, or empty
     bool json = false;     // print JSON instead of text
-    bool force = false;    // submit actions although the network may stop after them
+    std::string force;     // the doubts that --force answers
 
   private:
     mutable std::optional<client::Node> node_;

@@ -180,7 +180,9 @@ class DevSession {
                                     ? ""
                                     : " To begin without records, restart `jotchain dev`.")};
         const auto id =
-            sign_and_submit(*signer_, node, upload_contract(node, *signer_, source, contract)).id;
+            sign_and_submit(*signer_, node, upload_contract(node, *signer_, source, contract),
+                            {.answers = {"true"}})
+                .id;
         for (const auto& action : source.contract.actions)
             report_registration(source, action.name, version, id, begin);
         return true;

@@ -13,7 +13,8 @@ namespace node {
 inline engine::Event to_event(engine::Ticket ticket, api::Command command) {
     const auto submit = [ticket](api::SubmitToken& request) -> engine::Event {
         return engine::TokenSubmitted{ticket, std::move(request.token),
-                                      std::move(request.disclosures)};
+                                      std::move(request.disclosures),
+                                      std::move(request.find_doubts)};
     };
     const auto export_blocks = [ticket](const api::ExportBlocks& request) -> engine::Event {
         return engine::ExportRequested{ticket, request.from, request.to};

@@ -12,6 +12,7 @@
 #include "api/access/organisations.hpp"
 #include "api/access/own_organisation.hpp"
 #include "api/access/read_log_access.hpp"
+#include "api/admission/submissions.hpp"
 #include "api/batch_limits.hpp"
 #include "api/contracts/contracts.hpp"
 #include "api/contracts/parsed_registers.hpp"
@@ -51,7 +52,6 @@
 #include "api/status/sites.hpp"
 #include "api/status/status.hpp"
 #include "api/status/waiting_views.hpp"
-#include "api/submissions.hpp"
 #include "api/vouchers/voucher_endpoints.hpp"
 #include "chain/genesis.hpp"
 #include "ledger/limits.hpp"
@@ -444,7 +444,7 @@ constexpr std::array kEndpoints{
              "Finds the keys of records that are the given texts, or look like them.",
              "application/json"},
     Endpoint{
-        "POST", "/v1/identifiers/{collection}", check_identifiers, anyone,
+        "POST", "/v1/identifiers/{collection}", list_next_identifiers, anyone,
         "Returns the next numbers of a key or a unique column, and finds likely typing errors.",
         "application/json"},
     Endpoint{"GET", "/v1/transactions", list_transactions, anyone,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -11,12 +12,14 @@
 #include "api/access/login_request.hpp"
 #include "api/access/peer_route.hpp"
 #include "api/access/sign_on_request.hpp"
+#include "api/admission/doubts.hpp"
 #include "api/events/event_request.hpp"
 #include "api/records/queries.hpp"
 #include "api/request.hpp"
 #include "api/service_requests.hpp"
 #include "api/status/node_info.hpp"
 #include "contract/disclosure.hpp"
+#include "engine/event.hpp"
 #include "engine/view.hpp"
 
 namespace api {
@@ -38,6 +41,10 @@ enum class Access : std::uint8_t {
 struct SubmitToken {
     std::string token;
     std::vector<contract::Disclosure> disclosures = {};
+    Force force = {};
+    /// Guards::prepare makes `find_doubts` of `transaction`, which is null for a malformed token.
+    std::shared_ptr<const ledger::Transaction> transaction = {};
+    engine::DoubtSearch find_doubts = {};
 };
 struct ExportBlocks {
     base::Height from;

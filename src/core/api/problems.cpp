@@ -49,17 +49,19 @@ ProblemType problem_type_of(const base::Rule& rule) {
 }
 
 std::vector<ProblemType> list_problem_types() {
-    std::vector types{
-        kNotFinal,       kVotesMissing, kWitnessesReplaced, kTransactionFails, kPrivateValuesBehind,
-        kBeforeSnapshot, kNotIndexed,   kIndexBehind,       kStateNotKept,     kStopsNetwork,
-        kValuesUnerased, kMembersOnly,  kFileUnknown,       kFileErased,       kFileFetching,
-        kFileKeyWrong,   kFileQuota,    kFileUnclaimed,     kUnknownPosition,  kNoTrails,
-        kTooManyGroups,  kTotalOverflow};
+    std::vector types{kNotFinal,         kVotesMissing,        kWitnessesReplaced,
+                      kTransactionFails, kPrivateValuesBehind, kBeforeSnapshot,
+                      kNotIndexed,       kIndexBehind,         kStateNotKept,
+                      kMembersOnly,      kFileUnknown,         kFileErased,
+                      kFileFetching,     kFileKeyWrong,        kFileQuota,
+                      kFileUnclaimed,    kUnknownPosition,     kNoTrails,
+                      kTooManyGroups,    kTotalOverflow};
     types.insert(types.end(), {kSignOnOff, kSignOnRefused, kSignOnUnavailable, kSessionEnded,
                                kConfirmationNeeded});
     types.insert(types.end(), {kKeyUnconfirmed, kAccountsUnavailable, kPrivateMember});
     types.insert(types.end(), {kInvalidField, kStaleRevision, kIdempotencyKeyReused,
                                kOutcomeUnknown, kReadNotFinal});
+    types.insert(types.end(), kDoubtTypes.begin(), kDoubtTypes.end());
     for (const auto& [status, code] : kCodesByStatus) types.push_back({code, status, {}});
     for (const auto& rule : base::all_rules()) types.push_back(problem_type_of(rule));
     return types;

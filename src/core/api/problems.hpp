@@ -2,6 +2,7 @@
 // Errors of the HTTP API as problem documents (RFC 9457).  Clients rely on their codes, so a code
 // is never renamed.  Each code has a section in docs/ERRORS.md.
 #pragma once
+#include <array>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -32,9 +33,6 @@ inline constexpr ProblemType kBeforeSnapshot{"before_snapshot", 409, "Before the
 inline constexpr ProblemType kNoTrails{"no_trails", 409, "The network has no trails"};
 inline constexpr ProblemType kNotIndexed{"not_indexed", 409, "Old transactions are not indexed"};
 inline constexpr ProblemType kIndexBehind{"index_behind", 503, "Service Unavailable"};
-inline constexpr ProblemType kStopsNetwork{"stops_network", 409, "The network would stop"};
-inline constexpr ProblemType kValuesUnerased{"values_unerased", 409,
-                                             "Private values are not erased"};
 inline constexpr ProblemType kStateNotKept{"state_not_kept", 410, "The state is no longer kept"};
 inline constexpr ProblemType kUnknownPosition{"unknown_position", 409, "Not in this chain"};
 inline constexpr ProblemType kFileUnknown{"file_unknown", 404, "No record names the file"};
@@ -61,6 +59,22 @@ inline constexpr ProblemType kKeyUnconfirmed{"key_unconfirmed", 403,
                                              "The API key is not confirmed"};
 inline constexpr ProblemType kAccountsUnavailable{"accounts_unavailable", 409,
                                                   "Service accounts are unavailable"};
+
+// These errors are doubts (admission/doubts.hpp).
+inline constexpr ProblemType kNumberJump{"number_jump", 409, "A number would move its series"};
+inline constexpr ProblemType kLookAlike{"look_alike", 409, "A value looks like another"};
+inline constexpr ProblemType kMistypedAddress{"mistyped_address", 409, "No e-mail address"};
+inline constexpr ProblemType kErasesReasons{"erases_reasons", 409, "Reasons would be erased"};
+inline constexpr ProblemType kRevealingReason{"revealing_reason", 409,
+                                              "The reason reveals a private value"};
+inline constexpr ProblemType kValuesUnerased{"values_unerased", 409,
+                                             "Private values are not erased"};
+inline constexpr ProblemType kValuesUnconverted{"values_unconverted", 409,
+                                                "Values are not converted"};
+inline constexpr ProblemType kStopsNetwork{"stops_network", 409, "The network would stop"};
+inline constexpr std::array kDoubtTypes{kNumberJump,        kLookAlike,       kMistypedAddress,
+                                        kErasesReasons,     kRevealingReason, kValuesUnerased,
+                                        kValuesUnconverted, kStopsNetwork};
 
 /// The type of the error for a broken rule.  Its code is the name of the rule.
 ProblemType problem_type_of(const base::Rule& rule);

@@ -163,6 +163,8 @@ Response present_one(const engine::ContractRefusal& refusal) {
         Json::object({{"failure", *failure}, {"receipt", ledger::to_json(refusal.receipt)}}));
 }
 
+Response present_one(const engine::DoubtRefusal& refusal) { return refuse_doubts(refusal.doubts); }
+
 Response present_one(const engine::ExportResult& exported) {
     return document(201, "application/json",
                     Json::object({{"first", exported.offer.first.value},

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <variant>
 #include <vector>
@@ -21,11 +23,18 @@ using Ticket = std::uint64_t;
 
 // Events: everything that can happen to a node.
 
+/// Returns why the node should not take a valid transaction from its client, or nothing.  It gets
+/// the execution on the pending state `before`.  See api/admission/doubts.hpp.
+using DoubtSearch = std::function<base::Json::Array(
+    const base::Json::Array& actions, const ledger::Receipt& receipt,
+    const contract::RecordView& before, std::span<const contract::Disclosure> disclosures)>;
+
 /// A client has submitted a transaction.  The engine sends a Reply.
 struct TokenSubmitted {
     Ticket ticket = 0;
     std::string token;
     std::vector<contract::Disclosure> disclosures = {};
+    DoubtSearch find_doubts = {};
 };
 /// The miner has found a nonce for our draft, and the node has signed the block.
 struct BlockMined {
@@ -164,11 +173,15 @@ struct ContractRefusal {
     std::string token;
     ledger::Receipt receipt;
 };
+/// The transaction is valid, but `find_doubts` has returned these.
+struct DoubtRefusal {
+    base::Json::Array doubts;
+};
 /// The node seeds the exported file.
 struct ExportResult {
     wire::FileOffer offer;
 };
-using Answer = std::variant<Acceptance, ContractRefusal, base::Refusal, ExportResult>;
+using Answer = std::variant<Acceptance, ContractRefusal, DoubtRefusal, base::Refusal, ExportResult>;
 
 // Effects: everything that the engine can tell the node to do.
 

@@ -94,6 +94,9 @@ inline constexpr std::size_t kLinksMax = 100'000;
 inline constexpr std::size_t kLinkBytesMax = 2'000;
 inline constexpr std::size_t kAllLinksBytesMax = 16 << 20;
 
+/// An export defines this name, which spreadsheet programs keep.
+inline constexpr const char* kMarksName = "jotchain_marks";
+
 struct Sheet {
     Format format = Format::csv;
     Rows rows;  // at least one
@@ -118,6 +121,8 @@ struct Sheet {
     std::vector<std::size_t> hidden_columns;  // from 0; their cells are in `rows`
     /// The rows that got a value from a merged cell which begins above them.
     std::vector<int> merged_rows;
+    /// It is an export in which each missing value has a mark, so an empty cell means no value.
+    bool has_marks = false;
     std::vector<DeclaredTable> tables;
     /// The first kColumnFormulasMax different ones of each column.
     std::map<std::size_t, std::vector<CellFormula>> formulas;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "sheets/references.hpp"
+#include "sheets/sheet.hpp"
 #include "sheets/xlsx_parts.hpp"
 
 namespace sheets {
@@ -33,7 +34,7 @@ constexpr std::string_view kContentTypesPart =
 constexpr std::string_view kWorkbookPart =
     R"(<workbook xmlns="{0}spreadsheetml/2006/main" )"
     R"(xmlns:r="{0}officeDocument/2006/relationships"><bookViews><workbookView/></bookViews>)"
-    R"(<sheets>{1}</sheets></workbook>)";
+    R"(<sheets>{1}</sheets>{2}</workbook>)";
 
 constexpr std::string_view kLinksPart =
     R"(<Relationships xmlns="{}package/2006/relationships">{}</Relationships>)";
@@ -191,7 +192,7 @@ void WorkbookWriter::end_sheet() {
     sink_.end_part();
 }
 
-void WorkbookWriter::finish() {
+void WorkbookWriter::finish(bool has_marks) {
     std::ranges::stable_sort(sheets_, {}, &WrittenSheet::rank);
     std::string list;
     std::string links;
@@ -206,7 +207,10 @@ void WorkbookWriter::finish() {
                              kSpreadsheetType);
     }
     links += write_xlsx_link("styles", "styles", "styles.xml");
-    add_part("xl/workbook.xml", fmt::format(kWorkbookPart, kOpenXml, list));
+    const auto names = fmt::format(
+        R"(<definedNames><definedName name="{}" hidden="1">1</definedName></definedNames>)",
+        kMarksName);
+    add_part("xl/workbook.xml", fmt::format(kWorkbookPart, kOpenXml, list, has_marks ? names : ""));
     add_part("xl/_rels/workbook.xml.rels", fmt::format(kLinksPart, kOpenXml, links));
     add_part("xl/styles.xml", write_styles());
     add_part("_rels/.rels",

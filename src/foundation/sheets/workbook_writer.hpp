@@ -81,7 +81,8 @@ class WorkbookWriter {
     /// A full sheet is continued in another one with the same header.
     void add_row(std::span<const base::Json> cells);
     void end_sheet();
-    void finish();
+    /// See Sheet::has_marks.
+    void finish(bool has_marks = false);
 
   private:
     struct WrittenSheet {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <utility>
 
 #include "sheets/refusals.hpp"
@@ -193,7 +194,9 @@ Sheet read_xlsx(ZipReader& zip, const std::string& wanted) {
             if (auto table = read_table_part(zip, part))
                 builder.declare_table(sheet.name, std::move(*table));
     }
-    return builder.finish();
+    auto sheet = builder.finish();
+    sheet.has_marks = std::ranges::contains(std::views::keys(book.named_ranges), kMarksName);
+    return sheet;
 }
 
 }  // namespace sheets

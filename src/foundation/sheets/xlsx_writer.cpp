@@ -77,7 +77,7 @@ std::expected<std::string, std::string> write_xlsx(std::string_view sheet_name,
 }
 
 std::expected<void, std::string> write_xlsx(const std::vector<TableSheet>& tables,
-                                            archive::Output& output) {
+                                            archive::Output& output, bool has_marks) {
     ZipSink sink{output};
     WorkbookWriter workbook{sink};
     for (const auto& table : tables) {
@@ -88,7 +88,7 @@ std::expected<void, std::string> write_xlsx(const std::vector<TableSheet>& table
             workbook.add_row(*table.read_row(row).array());
         workbook.end_sheet();
     }
-    workbook.finish();
+    workbook.finish(has_marks);
     return {};
 }
 

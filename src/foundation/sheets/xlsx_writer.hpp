@@ -40,6 +40,6 @@ struct TableSheet {
 };
 /// Appends the file to the output, and keeps no row.  Throws as archive::ZipWriter does.
 std::expected<void, std::string> write_xlsx(const std::vector<TableSheet>& tables,
-                                            archive::Output& output);
+                                            archive::Output& output, bool has_marks = false);
 
 }  // namespace sheets

@@ -23,7 +23,6 @@ Json find_file_cell(const Json& file) {
 
 Json write_missing(const Missing& missing, CellStyle style) {
     switch (style) {
-        case CellStyle::blank: return {};
         case CellStyle::marked: return write_mark(missing.cause);
         case CellStyle::worded: return '(' + missing.describe() + ')';
     }

@@ -12,7 +12,6 @@ namespace registers {
 
 /// Says what takes the place of a missing value.
 enum class CellStyle : std::uint8_t {
-    blank,   // nothing
     marked,  // its mark, such as `#withheld`
     worded,  // words, such as `(private)`; such a file is never imported
 };

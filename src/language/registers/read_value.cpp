@@ -76,8 +76,8 @@ bool has_early_year(const ColumnType& type, const Json& value) {
 }  // namespace
 
 bool is_mistyped_address(const ColumnType& type, std::string_view text) {
-    return type.pattern != nullptr && type.pattern->matches(text) &&
-           type.pattern->is_mistyped(text);
+    return type.pattern != nullptr &&
+           (!type.pattern->matches(text) || type.pattern->is_mistyped(text));
 }
 
 std::string exchange_marks(std::string number, const Locale& locale) {
@@ -119,8 +119,6 @@ std::expected<Json, Mistake> read_value(const ColumnType& type, const contract::
                                         const std::string& text, const Locale& locale) {
     auto value = convert_text(type, text, locale);
     if (!value) return value;
-    if (locale.spelling != Locale::Spelling::stored && is_mistyped_address(type, text))
-        return std::unexpected{Mistake::not_of_pattern};
     if (!fits_schema(schema, *value)) return std::unexpected{Mistake::outside_schema};
     if (type.is_private && !fits_disclosure(*value))
         return std::unexpected{Mistake::too_many_bytes};

@@ -47,8 +47,8 @@ std::expected<base::Json, Mistake> read_value(const ColumnType& type,
                                               const contract::Schema& schema,
                                               const std::string& text, const Locale& locale);
 
-/// Returns true for an address such as mailto:ada@example.org.  Forms and imports refuse it as a
-/// new value.  Commands and programs do not, because a record can have it already.
+/// Returns true if the column has addresses, and the text cannot be one, as mailto:ada@example.org.
+/// Only a new value is tested, because a record can have such a text already.
 bool is_mistyped_address(const ColumnType& type, std::string_view text);
 
 // These are the three steps of `read_value`.  Lists and objects need only the last two, and a

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "lang/compiler.hpp"
+#include "text/time_zones.hpp"
 
 namespace workbench {
 
@@ -47,7 +48,9 @@ registers::Cell compute_derived(const Session& session, const contract::RecordKe
     const auto* found = columns.find(key.collection, column);
     if (found == nullptr) return std::unexpected{registers::Cause::invalid};
     SessionSource source{session, on_read};
-    return registers::DerivedEvaluator{columns, source, session.today()}.evaluate(*found, key.key);
+    return registers::DerivedEvaluator{columns, source, session.today(),
+                                       text::find_icu_zone(session.described().time_zone)}
+        .evaluate(*found, key.key);
 }
 
 }  // namespace workbench

@@ -5,7 +5,10 @@
 #include <utility>
 
 #include "api/records/record_filters.hpp"
+#include "contract/formats.hpp"
 #include "read_model/similar_keys.hpp"
+#include "registers/types/instant.hpp"
+#include "zones/zones.hpp"
 
 namespace read_model {
 
@@ -45,11 +48,26 @@ SortKeyRanges compare_with(SortKeyRanges equal, Operator op) {
     return equal;
 }
 
+SortKeyRange find_span_range(registers::TimeSpan span) {
+    const auto key_of = [](std::int64_t seconds, const char* outside) {
+        const auto& type = registers::kInstantType;
+        return type.make_sort_key(contract::write_instant(seconds).value_or(outside)).value();
+    };
+    return {key_of(span.first, "0001-01-01T00:00:00Z"),
+            key_of(span.last, "9999-12-31T23:59:59Z") + '\0'};
+}
+
 /// `database` may be null.
 SortKeyRanges find_ranges(Database* database, const registers::Condition& filter,
-                          const registers::ValueType* kind) {
+                          const registers::ValueType* kind, const text::TimeZone& zone) {
     SortKeyRanges equal;
     for (const auto& value : api::list_filter_values(filter).value_or(std::vector<std::string>{})) {
+        if (const auto span = kind == &registers::kInstantType
+                                  ? registers::parse_queried_span(value, zone)
+                                  : std::nullopt) {
+            equal.push_back(find_span_range(*span));
+            continue;
+        }
         const bool is_exact = filter.op == Operator::refers ||
                               (database != nullptr && is_one_of_two_keys(*database, value));
         for (auto& range : sort_keys_of_filter(value, kind, is_exact))
@@ -85,9 +103,11 @@ void SortKeyFilter::widen(const SortKeyRanges& more) {
 }
 
 bool SortKeyFilter::accepts(std::string_view sort_key) const {
-    return std::ranges::any_of(ranges, [sort_key](const SortKeyRange& range) {
-        return sort_key >= range.first && sort_key < range.end;
-    });
+    return std::ranges::any_of(ranges,
+                               [sort_key](const SortKeyRange& range) {
+                                   return sort_key >= range.first && sort_key < range.end;
+                               }) &&
+           (!narrows || narrows(sort_key));
 }
 
 bool SortKeyFilter::passes(const base::Json& record, const registers::Table& description) const {
@@ -102,14 +122,20 @@ std::string name_reference_index(const registers::Table& description, const std:
     return is_one_text ? path : std::string{kItemsPrefix} + path;
 }
 
+text::TimeZone find_query_zone(const api::RecordQuery& query) {
+    if (auto zone = zones::find(query.time_zone)) return zone;
+    return [seconds = query.utc_offset.minutes * 60](std::int64_t /*instant*/) { return seconds; };
+}
+
 SortKeyFilter make_plain_filter(const registers::Condition& wanted,
                                 const registers::ValueType* kind) {
-    return {wanted.column, wanted.column, find_ranges(nullptr, wanted, kind)};
+    return {wanted.column, wanted.column, find_ranges(nullptr, wanted, kind, {})};
 }
 
 std::vector<SortKeyFilter> make_filters(Database& database, const api::RecordQuery& query,
                                         const registers::Table& description) {
     std::vector<SortKeyFilter> filters;
+    const auto zone = find_query_zone(query);
     for (const auto& wanted : query.filters) {
         SortKeyFilter filter{wanted.column, wanted.column, {{"", kAfterSortKeys}}, true, true};
         const auto* kind = description.type_of(wanted.column).kind;
@@ -124,7 +150,7 @@ std::vector<SortKeyFilter> make_filters(Database& database, const api::RecordQue
         same->needs_only_digest &= wanted.op == Operator::empty;
         same->accepts_missing &=
             same->needs_only_digest && wanted.write_value() == registers::kEmptyOrMissing;
-        same->ranges = intersect_ranges(same->ranges, find_ranges(&database, wanted, kind));
+        same->ranges = intersect_ranges(same->ranges, find_ranges(&database, wanted, kind, zone));
     }
     return filters;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Compiles the conditions of a query to ranges of sort keys.
 #pragma once
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -8,6 +9,7 @@
 #include "read_model/sqlite.hpp"
 #include "read_model/terms.hpp"
 #include "registers/cell.hpp"
+#include "text/time_zones.hpp"
 
 namespace read_model {
 
@@ -19,6 +21,8 @@ struct SortKeyFilter {
     SortKeyRanges ranges;
     bool needs_only_digest = false;  // of a private value
     bool accepts_missing = false;    // see registers::kEmptyOrMissing
+    /// If it is set, it must accept the key too.  Only `apply_filters` takes such a filter.
+    std::function<bool(std::string_view sort_key)> narrows = {};
 
     /// Lets it accept these keys too.
     void widen(const SortKeyRanges& more);
@@ -54,6 +58,9 @@ inline Verdict test_missing(const SortKeyFilter& filter, registers::Cause cause)
 
 /// Returns the name of the row of `members` whose sort keys are the keys at this path.
 std::string name_reference_index(const registers::Table& description, const std::string& path);
+
+/// Returns the zone of the days and times that a query has without an offset.
+text::TimeZone find_query_zone(const api::RecordQuery& query);
 
 /// Returns a filter that accepts all forms of a text, and so depends on no record.
 SortKeyFilter make_plain_filter(const registers::Condition& wanted,

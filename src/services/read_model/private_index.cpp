@@ -164,7 +164,7 @@ struct PrivateLoader {
             terms.has_unopened |= !opened;
             if (!opened) return std::optional{base::Json{}};
             auto& value = opened->second;
-            if (!records.only) append_words(value, words);
+            if (!records.only) append_indexed_words(value, words);
             if (value.is_null()) value = base::Json::Array{};
             return std::optional{std::move(value)};
         });

@@ -8,7 +8,6 @@
 
 #include "ledger/trails/entry.hpp"
 #include "read_model/change_log.hpp"
-#include "read_model/choice_search.hpp"
 #include "read_model/conversions.hpp"
 #include "read_model/erased_cells.hpp"
 #include "read_model/histories.hpp"
@@ -18,6 +17,7 @@
 #include "read_model/pages.hpp"
 #include "read_model/row_rules.hpp"
 #include "read_model/schema.hpp"
+#include "read_model/search/choice_search.hpp"
 #include "read_model/similar_keys.hpp"
 #include "read_model/terms.hpp"
 #include "read_model/totals.hpp"

@@ -50,7 +50,7 @@ std::string find_record_words(const std::string& key, base::Json record,
     if (description.is_declared) record.erase("revision");  // or a search for 1 would find all
     std::string words;
     append_words(key, words);
-    append_words(record, words);
+    append_indexed_words(record, words);
     return words + text::list_fragments(words);
 }
 

@@ -11,6 +11,7 @@
 #include "read_model/linked/link_conditions.hpp"
 #include "read_model/row_rules.hpp"
 #include "read_model/schema.hpp"
+#include "read_model/search/typed_search.hpp"
 #include "text/normal_form.hpp"
 #include "text/search.hpp"
 
@@ -199,6 +200,22 @@ RecordIds find_word(const Collection& collection, const Selection& selected,
         ids, scan_private(collection, collection.private_terms->with_words(), selected, has_word));
 }
 
+Selection find_part(const Collection& collection, const Selection& selected, const SearchPart& part,
+                    bool is_whole) {
+    auto matches = selected;
+    for (const auto& term : text::parse_search(part.words)) {
+        auto found = find_term(collection, matches, term, is_whole);
+        for (const auto& find : collection.searches)
+            found = unite(found, intersect(matches, find(term, is_whole)));
+        matches = std::move(found);
+    }
+    for (const auto& filter : part.filters)
+        if (matches && collection.members.contains(filter.member) &&
+            (!collection.is_private(filter.member) || collection.private_terms != nullptr))
+            matches = unite(*matches, apply_filters(collection, selected, {filter}).value());
+    return matches;
+}
+
 std::optional<api::QueryRefusal> refuse_member(const Collection& collection,
                                                const api::RecordQuery& query,
                                                const std::string& member) {
@@ -264,12 +281,12 @@ std::string Collection::read_key(std::int64_t record) const {
 RecordIds Collection::list_in_ranges(const SortKeyFilter& filter) const {
     RecordIds ids;
     for (const auto& [first, end] : filter.ranges)
-        for (auto row = database.query(
-                 "SELECT record FROM sort_keys WHERE member = ? AND sort_key >= CAST(? AS BLOB) "
-                 "AND sort_key < CAST(? AS BLOB)",
-                 {sorted_member(filter.index), first, end});
+        for (auto row = database.query("SELECT record, sort_key FROM sort_keys WHERE member = ? "
+                                       "AND sort_key >= CAST(? AS BLOB) "
+                                       "AND sort_key < CAST(? AS BLOB)",
+                                       {sorted_member(filter.index), first, end});
              row.next();)
-            ids.push_back(row.integer(0));
+            if (!filter.narrows || filter.narrows(row.view(1))) ids.push_back(row.integer(0));
     if (!std::ranges::is_sorted(ids)) std::ranges::sort(ids);
     ids.erase(std::ranges::unique(ids).begin(), ids.end());
     return ids;
@@ -449,12 +466,12 @@ std::optional<RecordIds> select_records(const Collection& collection, const api:
     if (!terms.empty()) unsearched = list_unsearched(collection, selected);
     if (!terms.empty() && collection.list_unsearched_links)
         unsearched = unite(unsearched, intersect(selected, collection.list_unsearched_links()));
-    for (const auto& term : terms) {
-        auto found = find_term(collection, selected, term, is_whole);
-        for (const auto& find : collection.searches)
-            found = unite(found, intersect(selected, find(term, is_whole)));
-        selected = std::move(found);
-    }
+    if (!terms.empty() && is_whole)
+        selected = find_part(collection, selected, {search}, true);
+    else if (!terms.empty())
+        for (const auto& part :
+             split_search(search, *collection.description, find_query_zone(query)))
+            selected = find_part(collection, selected, part, false);
     if (!unsearched.empty()) unsearched = subtract(unsearched, selected.value());
     if (collection.links != nullptr)
         test_each(collection, candidates, std::bind_front(&LinkConditions::test, collection.links));

@@ -6,6 +6,7 @@
 #include "base/base64url.hpp"
 #include "base/hash.hpp"
 #include "contract/disclosure.hpp"
+#include "contract/formats.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/sqlite.hpp"
 #include "registers/catalog.hpp"
@@ -84,7 +85,7 @@ SortKeyRange range_of_one_key(const std::string& sort_key) { return {sort_key, s
 
 std::string terms_version() {
     // Raise the number when this file, a sort key of a type, or a result of `text` changes.
-    return "2, " + text::describe_icu_version();
+    return "3, " + text::describe_icu_version();
 }
 
 void append_words(const Json& value, std::string& words) {
@@ -95,6 +96,17 @@ void append_words(const Json& value, std::string& words) {
         for (const auto& item : *items) append_words(item, words);
     if (const auto* members = value.members())
         for (const auto& member : *members) append_words(member.value, words);
+}
+
+void append_indexed_words(const Json& value, std::string& words) {
+    const auto* text = value.string();
+    if (text != nullptr && contract::parse_instant(*text)) return;
+    if (text != nullptr && contract::parse_date(*text))
+        append_words(text->substr(0, 4) + text->substr(5, 2) + text->substr(8), words);
+    else if (const auto* members = value.members())
+        for (const auto& member : *members) append_indexed_words(member.value, words);
+    else
+        append_words(value, words);
 }
 
 std::string sort_key_of(const Json* value, const registers::ValueType* kind) {

@@ -19,6 +19,9 @@ std::string terms_version();
 /// Appends the folded words of all texts and numbers in a value, each after a space.  Leaves out
 /// digests and ids of wallets, takes 4 KiB of each text, and stops at 8 KiB of words.
 void append_words(const base::Json& value, std::string& words);
+/// Does the same for the index, but a date is one word and a time has none.  Their parts would
+/// match in any order and in UTC, and search/typed_search.hpp finds them.
+void append_indexed_words(const base::Json& value, std::string& words);
 
 /// The bytes of the keys have this order: numbers and decimals, texts in the order of the
 /// collation, other values, dates, an empty list, and last a missing value, which is a null

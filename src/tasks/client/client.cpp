@@ -3,6 +3,7 @@
 
 #include "api/functions/functions.hpp"
 #include "base/hash.hpp"
+#include "base/percent.hpp"
 #include "client/errors.hpp"
 #include "client/node_reply.hpp"
 #include "http/http_client.hpp"
@@ -63,6 +64,8 @@ Json read_reply(const http::HttpReply& reply) {
         message += " (rule " + *member("rule") + ' ' + *member("name") + ')';
     if (const Json* failure = json ? json->find("failure") : nullptr)
         message += " (" + place_of(*failure) + ')';
+    if (json && json->find("doubts") != nullptr)
+        message += " Nothing was saved. " + advise_force(*json);
     const auto* name = member("name");
     if (name != nullptr && *name == base::rule(base::Fault::needs_approval).name)
         throw NeedsApprovalError{message};
@@ -86,17 +89,27 @@ std::string id_of_transaction(std::string_view token) {
     return base::hex(base::sha256(token.substr(0, token.find('~'))));
 }
 
-http::HttpReply post_transaction(const Node& node, std::string_view token, bool force) {
+std::string write_force_query(const std::string& force) {
+    return force.empty() ? "" : "?force=" + base::percent_encode(force);
+}
+
+http::HttpReply post_transaction(const Node& node, std::string_view token,
+                                 const DoubtAnswers& answers) {
     const auto id = id_of_transaction(token);
     http::HttpReply reply;
     std::string why;
     try {
-        reply = node.send("POST", force ? "/v1/tokens?force=true" : "/v1/tokens",
+        reply = node.send("POST", "/v1/tokens" + write_force_query(answers.force),
                           {"application/jwt", token});
         why = "The submission got HTTP status " + std::to_string(reply.status) + '.';
     } catch (const http::ConnectionError& error) {
         why = error.what();
     }
+    if (const auto codes = join_doubt_codes(base::parse_json(reply.body).value_or(Json{}));
+        !codes.empty() && answers.ask && answers.ask(text_in_reply(reply, "detail")))
+        return post_transaction(
+            node, token,
+            {answers.force.empty() ? codes : answers.force + ',' + codes, answers.ask});
     const bool is_error = reply.status >= 400;
     if (!is_error && text_in_reply(reply, "id") == id) return reply;
     const bool is_refused =
@@ -126,8 +139,8 @@ Json read_acceptance(const http::HttpReply& reply) {
     return accepted;
 }
 
-Json submit_token(const Node& node, std::string_view token) {
-    return read_acceptance(post_transaction(node, token));
+Json submit_token(const Node& node, std::string_view token, const DoubtAnswers& answers) {
+    return read_acceptance(post_transaction(node, token, answers));
 }
 
 const Json& member_of(const Json& answer, std::string_view member) {

@@ -8,12 +8,13 @@
 #include "base/id.hpp"
 #include "base/json.hpp"
 #include "client/node.hpp"
+#include "client/submitting/doubt_answers.hpp"
 
 namespace client {
 
 /// Submits a transaction and returns the node's answer.  Writes its warning as a note.  Throws as
 /// the requests of `Node` do.
-base::Json submit_token(const Node& node, std::string_view token);
+base::Json submit_token(const Node& node, std::string_view token, const DoubtAnswers& answers = {});
 
 // A node may belong to somebody else, or be no node at all.  So commands read its answers only with
 // the following functions.  They throw RefusedError if a member is missing or has another type.

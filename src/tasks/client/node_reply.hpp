@@ -2,6 +2,7 @@
 #pragma once
 #include "base/json.hpp"
 #include "client/node.hpp"
+#include "client/submitting/doubt_answers.hpp"
 #include "http/http_client.hpp"
 
 namespace client {
@@ -20,8 +21,10 @@ bool is_absent(const http::HttpReply& reply);
 std::string id_of_transaction(std::string_view token);
 /// Sends a transaction with its disclosures.  If the answer is lost, asks the node for the
 /// transaction.  Returns an acceptance or a refusal, or calls `throw_unconfirmed`.
-/// For `force`, see api/status/stop_guard.hpp.
-http::HttpReply post_transaction(const Node& node, std::string_view token, bool force = false);
+http::HttpReply post_transaction(const Node& node, std::string_view token,
+                                 const DoubtAnswers& answers = {});
+/// Returns the query for a submission, with its `?`, or an empty text.
+std::string write_force_query(const std::string& force);
 /// Like `read_reply`, and writes the warning of the node as a note.
 base::Json read_acceptance(const http::HttpReply& reply);
 /// Returns the answer to the submission of a transaction, given its status.

@@ -9,7 +9,7 @@
 #include <string_view>
 
 #include "client/argument_fields.hpp"
-#include "client/identifiers/similar_keys.hpp"
+#include "client/lists/similar_keys.hpp"
 #include "client/node.hpp"
 
 namespace client {

@@ -34,9 +34,10 @@ std::string write_selection(const RecordSelection& selection, base::Time now, bo
                              base::percent_encode(condition.column),
                              base::percent_encode(condition.write_value()));
     if (!selection.view.empty()) query += "&view=" + base::percent_encode(selection.view);
-    if (const auto today = selection.today.value_or(find_utc_offset(now).day_of(now));
-        (has_derived || !selection.view.empty()) && today != lang::UtcOffset{}.day_of(now))
-        query += "&today=" + contract::write_date(today).value_or("");
+    if (has_derived || !selection.view.empty())
+        query += "&today=" +
+                 contract::write_date(selection.today.value_or(find_utc_offset(now).day_of(now)))
+                     .value_or("");
     if (!selection.search.empty()) query += "&q=" + base::percent_encode(selection.search);
     if (selection.searches_titles) query += "&titles=true";
     if (!selection.sort.empty()) query += "&sort=" + base::percent_encode(selection.sort);

@@ -165,7 +165,7 @@ class Submitter {
         if (log_ && !log_->add(attempt)) return std::nullopt;
         if (options_.on_signed) options_.on_signed(network_, attempt);
         const auto reply =
-            post_transaction(node_, contract::write_sd_jwt({token, disclosures}), options_.force);
+            post_transaction(node_, contract::write_sd_jwt({token, disclosures}), options_.answers);
         if (!has_code(reply, "seq_used") || !has_time() || !find_rival(attempt))
             return describe(read_acceptance(reply), attempt);
         excluded_.insert(attempt.id);
@@ -222,14 +222,18 @@ Submission sign_and_submit(jose::Signer& signer, const Node& node, std::vector<J
     return Submitter{signer, node, std::move(actions), options}.submit();
 }
 
-Json submit_transaction(jose::Signer& signer, const Node& node, std::vector<Json> actions) {
-    return sign_and_submit(signer, node, std::move(actions), {.may_propose = false}).answer;
+Json submit_transaction(jose::Signer& signer, const Node& node, std::vector<Json> actions,
+                        const DoubtAnswers& answers) {
+    return sign_and_submit(signer, node, std::move(actions),
+                           {.answers = answers, .may_propose = false})
+        .answer;
 }
 
 Submission submit_in_place_of(const ledger::Transaction& lost, jose::Signer& signer,
                               const Node& node,
-                              const std::vector<contract::Disclosure>& disclosures) {
-    Submitter submitter{signer, node, lost.actions, {}, disclosures};
+                              const std::vector<contract::Disclosure>& disclosures,
+                              const DoubtAnswers& answers) {
+    Submitter submitter{signer, node, lost.actions, {.answers = answers}, disclosures};
     submitter.end_payload_with(lost.jws.payload.substr(lost.jws.payload.rfind('}') + 1));
     return submitter.submit();
 }

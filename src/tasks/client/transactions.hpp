@@ -10,6 +10,7 @@
 #include "base/json.hpp"
 #include "client/files/attempt_log.hpp"
 #include "client/node.hpp"
+#include "client/submitting/doubt_answers.hpp"
 #include "contract/disclosure.hpp"
 #include "jose/jws.hpp"
 #include "ledger/tx.hpp"
@@ -47,7 +48,7 @@ struct SigningOptions {
     std::string idempotency_key = {};
     /// An attempt with the same actions, which counts like those of an idempotency key.
     std::optional<SignedAttempt> earlier = {};
-    bool force = false;  // the node accepts actions after which the network may stop
+    DoubtAnswers answers = {};
     /// If more than one admin must approve the actions, they are proposed as a change.
     bool may_propose = true;
     /// Is called before each transaction is sent.
@@ -59,12 +60,13 @@ Submission sign_and_submit(jose::Signer& signer, const Node& node, std::vector<b
                            const SigningOptions& options = {});
 /// Does the same without a proposal, and returns the answer of the node.
 base::Json submit_transaction(jose::Signer& signer, const Node& node,
-                              std::vector<base::Json> actions);
+                              std::vector<base::Json> actions, const DoubtAnswers& answers = {});
 /// Does the same with the actions of a lost transaction.  The new payload ends with the same
 /// whitespace, which can be the mark of an entry of the inbox.
 Submission submit_in_place_of(const ledger::Transaction& lost, jose::Signer& signer,
                               const Node& node,
-                              const std::vector<contract::Disclosure>& disclosures);
+                              const std::vector<contract::Disclosure>& disclosures,
+                              const DoubtAnswers& answers);
 
 /// `name` is an id or WALLET@SEQ, and can have a query.  Returns nothing if the node does not know
 /// the transaction, or cannot search for it.

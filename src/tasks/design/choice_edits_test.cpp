@@ -104,10 +104,14 @@ TEST(TextLength, grows_at_once_and_shrinks_by_a_change_of_type) {
                 HasSubstr("town_2?: private string(1..9)"));
 }
 
-TEST(PrivateViews, name_no_private_value) {
+TEST(PrivateViews, name_no_private_text) {
+    EXPECT_THAT(edit_people({write_people_view(
+                    "V", R"({"member":"born","op":"le","values":["2026-12-31"]})")}),
+                HasSubstr("where born <= 2026-12-31;"));
+    EXPECT_THAT(
+        edit_people({write_people_view("V", R"({"member":"fee","op":"gt","values":["0.01"]})")}),
+        HasSubstr("where fee > 0.01;"));
     for (const char* condition : {R"({"member":"name","op":"eq","values":["Zoë"]})",
-                                  R"({"member":"born","op":"ge","values":["1984-05-17"]})",
-                                  R"({"member":"fee","op":"gt","values":["0.01"]})",
                                   R"({"member":"tariff","op":"in","values":["full","Zoë"]})"})
         EXPECT_EQ(edit_people({write_people_view("V", condition)}), "private_literal") << condition;
     EXPECT_EQ(

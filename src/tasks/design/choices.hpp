@@ -40,6 +40,7 @@ struct SheetChoices {
     std::set<int> new_tables = {};     // each of these rows begins a further table
     std::set<int> headings = {};       // their texts become a column
     std::set<int> unfolded_rows = {};  // see tables/layout/sheet_picture.hpp
+    std::optional<bool> stacks_lists = {};  // see tables/layout/stacked_lists.hpp
 
     [[nodiscard]] ColumnChoices of(std::size_t column) const {
         const auto found = columns.find(column);

@@ -9,13 +9,16 @@
 #include <utility>
 
 #include "design/blocks/block_records.hpp"
+#include "design/blocks/layout_questions.hpp"
 #include "design/blocks/sibling_sheets.hpp"
 #include "design/columns/drop_downs.hpp"
 #include "design/columns/keys.hpp"
 #include "sheets/drop_downs.hpp"
 #include "tables/cell_checks.hpp"
 #include "tables/layout/drop_down_lists.hpp"
+#include "tables/layout/header_guess.hpp"
 #include "tables/layout/sheet_extras.hpp"
+#include "tables/layout/stacked_lists.hpp"
 #include "tables/layout/table_selection.hpp"
 #include "tables/sheet_choice.hpp"
 
@@ -186,15 +189,51 @@ class FileSurveyor {
         return survey;
     }
 
+    /// Returns nothing unless the headings of the main table repeat.  A user who arranges the
+    /// lists in another way needs no question.
+    [[nodiscard]] std::optional<tables::StackedName> find_stacked_name(
+        const sheets::Sheet& sheet, const SheetChoices& own) const {
+        if (!own.stacks_lists &&
+            (!own.headings.empty() || !own.new_tables.empty() || !own.range.empty()))
+            return std::nullopt;
+        auto choices = choices_;
+        choices.sheets[sheet.name] = {.header_row = own.header_row};
+        int first = choose_header_row(name_blocks(sheet, choices).named[0]);
+        const tables::Area area{sheet.rows, tables::kWholeSheet};
+        const auto header = std::ranges::find(area.rows, first, &sheets::Row::number);
+        if (header == area.rows.end()) return std::nullopt;
+        // The main table is the longest list, which need not be the first.
+        first =
+            std::ranges::find_if(area.rows, [&](sheets::Row row) {
+                return row.number() == first || tables::repeats_names(area.grid(), row, *header);
+            })->number();
+        if (tables::count_repeated_lists(sheet.rows, first) == 1) return std::nullopt;
+        return tables::StackedName{sheet.name, first};
+    }
+
     void survey_blocks(SheetSurvey& main) {
         tick_();
         auto whole =
             tables::read_whole_sheet(bytes_, {.sheet = main.name, .encoding = choices_.encoding});
-        const auto blocks = name_blocks(whole.sheet, choices_);
+        const auto& own = choices_.of(main.name);
+        const auto stacked = find_stacked_name(whole.sheet, own);
+        auto choices = choices_;
+        if (stacked && own.stacks_lists == true) {
+            tables::stack_lists(whole.sheet, stacked->header_row);
+            whole.sheet.name = main.name;
+            choose_block(choices, main.name).range = "A:IV";
+            choose_block(choices, main.name).header_row = 1;
+        }
+        const auto blocks = name_blocks(whole.sheet, choices);
         if (!main.is_left_out) {
             main.questions = std::move(whole.questions);
+            if (stacked && !own.stacks_lists)
+                main.questions.push_back(ask_about_repeated_lists(
+                    tables::count_repeated_lists(whole.sheet.rows, stacked->header_row),
+                    stacked->header_row));
             if (blocks.outside) main.notes.push_back(*blocks.outside);
             survey_records(whole.sheet, blocks.named[0], blocks.has_only_titles, main);
+            if (stacked && own.stacks_lists == true) main.import.sheet = stacked->write();
             using enum sheets::Extra;
             const auto extras =
                 tables::describe_extras(*main.cells, main.header_row,
@@ -290,6 +329,9 @@ class FileSurveyor {
                                    ? limit_to_records(formula, survey.row_numbers)
                                    : std::nullopt)
                     survey.columns[index].formulas.push_back(std::move(*own));
+        if (survey.questions.empty())
+            if (auto question = ask_about_text_row(survey, choices))
+                survey.questions.push_back(std::move(*question));
         survey_drop_downs(whole, survey);
         find_column_totals(whole, survey);
         const auto bytes = survey.cells->rows.text_bytes();

@@ -18,6 +18,7 @@
 #include "design/names.hpp"
 #include "design/proposed_source.hpp"
 #include "registers/types/kind.hpp"
+#include "tables/cell_checks.hpp"
 #include "text/latin_name.hpp"
 
 namespace design {
@@ -169,8 +170,9 @@ class Proposer {
         if (member.kind == Kind::ref) member.target = sheets_[column.type.target].collection;
         member.is_optional =
             !member.is_key && chosen.is_optional.value_or(surveys_[sheet].list_of.empty());
-        column.has_blanks =
-            survey.count_blanks() + survey.stray_words.count > 0 || survey.filled == 0;
+        column.has_blanks = survey.count_blanks() > 0 ||
+                            (survey.stray_words.count > 0 && tables::needs_digits(member.kind)) ||
+                            survey.filled == 0;
         member.is_private =
             !member.is_key && member.kind != Kind::ref && !chosen.is_public.value_or(false);
         const bool has_name = !text::to_latin_name(member.label).empty();

@@ -15,6 +15,7 @@
 #include "design/workbook_fixture.hpp"
 #include "lang/compiler.hpp"
 #include "registers/parser/parser.hpp"
+#include "tables/fields/frequent_warnings.hpp"
 #include "tables/import_file.hpp"
 #include "tables/record_comparison.hpp"
 #include "workbench/calls.hpp"
@@ -71,8 +72,9 @@ std::optional<Converted> convert(const std::string& header, const std::vector<st
         action.name, action.params, {registers::parse_register(compiled), action.name}};
     client::NormalTexts texts{[](const auto&) { return client::StoredKeys{}; }};
     Converted converted;
-    for (const auto& row :
-         tables::ImportFile{file, fields, proposal.sheets[0].import}.read_rows(texts)) {
+    auto rows = tables::ImportFile{file, fields, proposal.sheets[0].import}.read_rows(texts);
+    tables::merge_frequent_warnings(rows);
+    for (const auto& row : rows) {
         const auto& member = proposal.sheets[0].columns[1].member.name;
         const auto& value = base::loose::part_or_null(row.action, {"record", member});
         converted.values.push_back(row.fault         ? row.fault->message
@@ -250,7 +252,9 @@ TEST(Proposal, keeps_the_type_and_the_row_of_an_odd_cell_and_says_so) {
     expect({"=1", "=0.000333333333333"}, "1.000000|0.000333", "rounded");
     expect({"=18", "#N/A"}, "18|", "emptied");
     expect({"Weir", "#REF!"}, "Weir|", "emptied");
-    expect({"=1", "tbd", "=3", "=4"}, "1||3|4", "emptied");
+    EXPECT_EQ(declare("A", {"=1", "waived", "=3", "=4"}), "a?: private string(1..100);");
+    EXPECT_EQ(declare("A", {"2027-03-01", "revoked", "2027-03-02", "2027-03-03"}),
+              "a?: private string(1..100);");
     EXPECT_EQ(declare("A", {"2027-03-01", "-", "2027-03-02", "2027-03-03"}), "a?: private date;");
     EXPECT_EQ(declare("A", {"=54.32133333333", "=10.13488888889"}), "a?: private decimal(9);");
     EXPECT_EQ(declare("A", {"1", "12a", "3", "4"}), "a?: private string(1..100);");

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 #include <map>
 #include <string_view>
@@ -46,9 +47,9 @@ Member describe_checked(const EditedCollection& edited, const std::string& name)
 
 /// Whether this literal could tell something about a person.  A source is public permanently.
 bool may_be_secret(const EditedCollection& edited, const Member& member, const std::string& value) {
-    if (!member.is_private || member.kind == Kind::boolean) return false;
-    if (member.kind == Kind::integer || member.kind == Kind::decimal)
-        return value.find_first_not_of("0.") != std::string::npos;
+    constexpr std::array kMeasures{Kind::boolean, Kind::integer, Kind::decimal, Kind::date,
+                                   Kind::time};
+    if (!member.is_private || std::ranges::contains(kMeasures, member.kind)) return false;
     if (member.name.contains('.')) return !std::ranges::contains(member.choices, value);
     // The declaration has the choices of a member, and the texts that a formula can give.
     const auto [first, last] = edited.find_member(member.name);
@@ -59,29 +60,8 @@ bool may_be_secret(const EditedCollection& edited, const Member& member, const s
     return !std::ranges::contains(member.choices, value);
 }
 
-/// Whether the condition is a limit for a derived number, as in "the balance is at least 100".
-/// Two equal limits select one value, which can be that of a person.
-bool is_derived_limit(const Member& member, const Condition& condition,
-                      const registers::Conditions& all) {
-    const auto is_upper = [](const Condition& one) {
-        return one.op == Operator::lt || one.op == Operator::le;
-    };
-    const auto is_limit = [&](const Condition& one) {
-        return one.column == member.name && one.value.string() != nullptr &&
-               (is_upper(one) || one.op == Operator::gt || one.op == Operator::ge);
-    };
-    const auto is_equal_opposite = [&](const Condition& one) {
-        return is_limit(one) && is_upper(one) != is_upper(condition) &&
-               write_literal(member, one.write_value()) ==
-                   write_literal(member, condition.write_value());
-    };
-    return member.is_derived && (member.kind == Kind::integer || member.kind == Kind::decimal) &&
-           is_limit(condition) && std::ranges::none_of(all, is_equal_opposite);
-}
-
 std::string write_operand(const EditedCollection& edited, const Member& member,
-                          const Condition& condition, const registers::Conditions& all,
-                          ConditionUse use) {
+                          const Condition& condition, ConditionUse use) {
     if (!condition.other.empty()) return describe_checked(edited, condition.other).name;
     if (const auto days = condition.days.value_or(0);
         condition.variable == Variable::today && days != 0)
@@ -93,12 +73,9 @@ std::string write_operand(const EditedCollection& edited, const Member& member,
     if (literals.empty() || (literals.size() > 1 && !is_list)) refuse_condition(condition);
     for (auto& literal : literals) {
         // A view can come from the filters of a list.  The user types the value of a right for it.
-        if (use == ConditionUse::view && may_be_secret(edited, member, literal) &&
-            !is_derived_limit(member, condition, all))
-            refuse("private_literal", "A view of the register is public permanently, so it can "
-                                      "compare a private column only with a choice, yes or no, "
-                                      "zero or today, and a derived number also with a limit. Save "
-                                      "the view for yourself instead.");
+        if (use == ConditionUse::view && may_be_secret(edited, member, literal))
+            refuse("private_literal", "A view of the register is public permanently, so it cannot "
+                                      "name a private text. Save the view for yourself instead.");
         literal = write_literal(member, literal);
     }
     return is_list ? fmt::format("[{}]", fmt::join(literals, ", ")) : literals[0];
@@ -202,7 +179,7 @@ std::string write_conditions(const EditedCollection& edited, const registers::Co
                 fmt::format("{}exists({})", one.write_value() == "false" ? "" : "!", column.name));
         else if (kSigns.contains(one.op))
             terms.push_back(fmt::format("{} {} {}", column.name, kSigns.at(one.op),
-                                        write_operand(edited, column, one, where, use)));
+                                        write_operand(edited, column, one, use)));
         else
             refuse_condition(one);
     }

@@ -395,7 +395,7 @@ TEST(PlainApi, takes_times_as_in_rfc_3339_in_writes_and_filters) {
     for (const char* query :
          {"gt.came=2027-03-01T04:30:00-05:00", "ne.left=2027-03-01T09:30:00.5Z"})
         EXPECT_EQ(list(200, query)["total"], "0") << query;
-    list(400, "ge.came=2027-03-01T09:30:00");
+    list(400, "ge.came=2027-03-01T09");
     const std::string local = R"({"id":"V2","came":"2027-03-01T09:30:00"})";
     EXPECT_EQ(office.expect(422, "POST", kVisits, local)["field"], "came");
 }

@@ -2,6 +2,7 @@
 #include "plain_api/flat_record.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "base/loose_json.hpp"
@@ -66,6 +67,11 @@ Json flatten(const Table& table, const client::ListedRecord& record) {
     }
     flat.set(kKeyMember, record.key);
     if (!missing.members()->empty()) flat.set(kMissingMember, std::move(missing));
+    std::set<std::string> uncovered;
+    for (const auto& sign_off : loose::members_or_none(record.sign_offs))
+        uncovered.insert_range(loose::list_texts(sign_off.value, "uncovered"));
+    if (!uncovered.empty())
+        flat.set(kUnsignedMember, Json::Array(uncovered.begin(), uncovered.end()));
     return flat;
 }
 
@@ -82,6 +88,7 @@ std::string make_entity_tag(const Json& flat) {
 std::vector<std::string> list_csv_columns(const Table& table) {
     auto columns = table.list_names();
     if (table.key.size() != 1) columns.insert(columns.begin(), kKeyMember);
+    if (may_have_unsigned_columns(table)) columns.emplace_back(kUnsignedMember);
     return columns;
 }
 

@@ -14,6 +14,13 @@ namespace plain_api {
 
 inline constexpr const char* kKeyMember = "_key";
 inline constexpr const char* kMissingMember = "_missing";
+/// It has the columns whose values a sign-off of the record does not cover.
+inline constexpr const char* kUnsignedMember = "_unsigned";
+
+/// A later version of its contract can give a signed record a value.
+inline bool may_have_unsigned_columns(const Table& table) {
+    return !table.sign_offs.empty() && !table.lineage.defaults.empty();
+}
 inline constexpr const char* kReasonMember = "_reason";  // only in a request
 
 base::Json flatten(const Table& table, const client::ListedRecord& record);

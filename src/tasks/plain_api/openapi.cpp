@@ -107,6 +107,9 @@ Json describe_body(const Table& table, const client::ArgumentFields& action) {
 Json describe_flat_record(const Table& table) {
     auto properties = Json::object(
         {{kKeyMember, make_type("string")}, {kMissingMember, refer_to_schema("MissingValues")}});
+    if (may_have_unsigned_columns(table))
+        properties.set(kUnsignedMember,
+                       Json::object({{"items", make_type("string")}, {"type", "array"}}));
     for (const auto& column : table.columns)
         properties.set(column.name, translate_schema(column.schema, Members::optional, true));
     return make_object_type(properties, Json::Array(1, Json{kKeyMember}));
@@ -291,9 +294,12 @@ class DocumentWriter {
     }
 
     void add(const std::string& tag, Operation operation) {
-        if (operation.method != "get")
+        if (operation.method != "get") {
             operation.parameters.push_back(make_parameter(
                 "header", "Idempotency-Key", "A repeat with this key applies only once."));
+            operation.parameters.push_back(make_parameter(
+                "query", "force", "The codes of the doubts that you have answered, or `true`."));
+        }
         auto success = Json::object({{"description", "The request has succeeded."}});
         if (!operation.answer.is_null()) success.set("content", make_content(operation.answer));
         const auto failure = Json::object(

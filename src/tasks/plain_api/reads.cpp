@@ -30,6 +30,7 @@ std::string read_problem(const http::HttpReply& reply, const char* member) {
 /// Each parameter of `query` begins with `&`.
 Json request_list(const Call& call, const Table& table, const std::string& query) {
     auto rest = table.name + "?emptied=true&compact=true" + query;
+    if (may_have_unsigned_columns(table)) rest += "&sign_offs=true";
     if (call.at) rest += "&at=" + std::to_string(call.at->value);
     const auto public_path = "/v1/records/" + rest + "&linked=true";
     if (!table.has_private()) return read_or_pass_on(call.node.send("GET", public_path));
@@ -101,14 +102,12 @@ class CsvFile {
     std::string text_ = std::string{csv::kByteOrderMark} + csv::write_row(columns_);
 };
 
-api::Response answer_csv(const Call& call, const Table& table, std::string query) {
+api::Response answer_csv(const Call& call, const Table& table, const std::string& query) {
     const auto has = [&](const char* name) { return api::query_value(query, name).has_value(); };
     if (has("limit") || has("after") || has("offset"))
         return api::bad_request("A CSV file has all matching rows, so it takes no `limit`, `after` "
                                 "or `offset`. Use JSON for pages.");
     const Turns::Turn one_file{call.turns, "csv " + call.wallet()};
-    // A file has no place for a count, so it has the undecided rows, with their marks.
-    if (!has("with_undecided")) query += "&with_undecided=true";
     CsvFile file{table};
     auto rows = open_rows(
         call, table, [&](const client::ListedRecord& record) { file.add(flatten(table, record)); });
@@ -161,7 +160,7 @@ api::Response answer_list(const Call& call) {
     const auto table = find_listed_table(call);
     auto query = read_query(call.request);
     // The others choose the form of the node's own list, which the caller does not see.
-    for (const char* name : {"format", "compact", "earlier", "emptied", "following"})
+    for (const char* name : {"format", "compact", "earlier", "emptied", "following", "sign_offs"})
         query = api::omit_query_parameter(query, name);
     if (wants_csv(call.request)) return answer_csv(call, table, query);
     Json::Array records;

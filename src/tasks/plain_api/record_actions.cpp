@@ -67,8 +67,8 @@ Json select_writable(const RecordWrite& write, const Json& present) {
     const Json& schema = find_argument_schema(write, kRecordArgument);
     auto columns = Json::object();
     for (const auto& [name, value] : client::members_of(write.body)) {
-        if (name == kKeyMember || name == kMissingMember || name == kReasonMember ||
-            name == registers::kRevisionArgument)
+        if (name == kKeyMember || name == kMissingMember || name == kUnsignedMember ||
+            name == kReasonMember || name == registers::kRevisionArgument)
             continue;
         const auto* column = table.find(name);
         if (column == nullptr) {

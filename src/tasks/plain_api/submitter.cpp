@@ -125,7 +125,9 @@ std::optional<Json> Submitter::send(const Draft& draft) {
     save_attempts();
     is_repeat_ = false;
     const auto text = contract::write_sd_jwt({token, std::move(disclosures)});
-    const auto reply = call_.node.send("POST", "/v1/tokens", {"application/jwt", text});
+    const auto force = api::query_value(call_.request.query, "force").value_or("");
+    const auto reply = call_.node.send("POST", "/v1/tokens" + client::write_force_query(force),
+                                       {"application/jwt", text});
     is_just_accepted_ = reply.status < 300;
     if (is_just_accepted_) return std::nullopt;
     const auto problem = base::parse_json(reply.body).value_or(Json{});

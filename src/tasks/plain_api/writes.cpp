@@ -35,16 +35,17 @@ using Draft = Submitter::Draft;
 
 namespace {
 
-constexpr std::string_view kAcceptsReaders = "accept_new_readers=true";
-
 /// Checks the caller and the query, and returns the body.
 Json admit_write(const api::Request& request) {
     if (request.caller.account_key.empty())
         throw Refusal{api::problem(403, "Forbidden",
                                    "A write needs the API key of a service account, because the "
                                    "node signs it. See `jotchain service-account --help`.")};
-    if (!request.query.empty() && request.query != kAcceptsReaders &&
-        request.query != "accept_new_readers=false")
+    const auto accepts = api::query_value(request.query, "accept_new_readers").value_or("true");
+    if ((accepts != "true" && accepts != "false") ||
+        !api::omit_query_parameter(api::omit_query_parameter(request.query, "force"),
+                                   "accept_new_readers")
+             .empty())
         throw Refusal{api::bad_request("A write takes its values and its _reason in the body, "
                                        "because proxies log URLs. Remove the query.")};
     if (!request.if_match.empty() && request.method == "POST")
@@ -68,14 +69,15 @@ Json use_current_names(const Table& table, const Json& body) {
 
 /// A majority of the admins must not get the values of an organisation by changing the contract.
 void check_readers(const Call& call, const client::ArgumentFields& fields) {
-    if (call.request.query == kAcceptsReaders) return;
+    if (api::query_value(call.request.query, "accept_new_readers") == "true") return;
     const auto opened = list_opened_arguments(call.state, fields);
     if (opened.empty()) return;
     throw Refusal{api::problem(
         409, "Conflict",
         fmt::format("The readers have changed. Only your organisation and those that you named "
-                    "could read {}, and now others can. If you agree, add ?{} to the URL.",
-                    fmt::join(opened, ", "), kAcceptsReaders))};
+                    "could read {}, and now others can. If you agree, add ?accept_new_readers=true "
+                    "to the URL.",
+                    fmt::join(opened, ", ")))};
 }
 
 /// A proxy that compresses makes a tag weak, as nginx does, or adds the coding, as Caddy does.

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "base/nearest.hpp"
 #include "client/files/file_arguments.hpp"
 #include "registers/types/kind.hpp"
 #include "tables/registers/row_sealer.hpp"
@@ -120,6 +121,23 @@ ColumnNames::Meaning ColumnNames::find(std::string_view name) const {
     const auto found = meanings_.find(fold_without_hint(name));
     if (found == meanings_.end() || find_name_part(name) != NamePart::none) return {};
     return {kHintedRank, found->second.paths};
+}
+
+bool resembles_field(std::string_view heading, const client::ArgumentField& field) {
+    constexpr std::size_t kLettersMin = 4;
+    const auto folded = text::fold_name(heading);
+    if (folded.size() < kLettersMin || heading.size() > ColumnNames::kNameBytesMax) return false;
+    auto names = field.about.labels;
+    names.push_back(field.steps.back());
+    return std::ranges::any_of(names, [&folded](const std::string& name) {
+        const auto own = text::fold_name(name);
+        // `Address 2` is not `Address 1`, and `Date` not `Rate`.
+        const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
+        if (own.size() < kLettersMin || (is_digit(own.back()) && is_digit(folded.back())))
+            return false;
+        return folded.starts_with(own) || folded.ends_with(own) || own.starts_with(folded) ||
+               (own.front() == folded.front() && !base::closest_match(folded, {own}).empty());
+    });
 }
 
 NamePart find_name_part(std::string_view name) {

@@ -40,6 +40,10 @@ class ColumnNames {
     std::string name_path_;
 };
 
+/// Whether the heading is a misspelt name of the field, or has its name at one end, as `Phone no.`
+/// has.
+bool resembles_field(std::string_view heading, const client::ArgumentField& field);
+
 /// Recognises `First name`, `Surname` and the like.
 NamePart find_name_part(std::string_view name);
 

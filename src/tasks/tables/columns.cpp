@@ -87,6 +87,7 @@ ImportColumns::ImportColumns(ArgumentFields fields, const sheets::Rows& rows,
     match_names();
     if (!names_.name_path().empty() && !is_name_chosen) propose_join(names_.name_path());
     check_matches();
+    if (questions_.empty()) ask_about_similar_headings();
 }
 
 std::vector<std::size_t> ImportColumns::columns_of(const std::string& path) const {
@@ -406,6 +407,43 @@ void ImportColumns::check_matches() {
         for (const auto column : columns)
             question.choices.push_back(make_choice({column}, field.path));
         questions_.push_back(std::move(question));
+    }
+}
+
+Question ImportColumns::ask_about_column(const char* code, std::size_t column,
+                                         const std::string& path, const std::string& why) const {
+    const auto& heading = header_[column];
+    return {
+        {code,
+         fmt::format("{0} {1} To save it, pass --map '{0}={2}'. To ignore it, pass --map '{0}='.",
+                     heading, why, fields_.find(path)->short_path()),
+         Json::object({{"column", heading}, {"field", path}}), column},
+        "map",
+        {make_choice({column}, path), make_choice({column}, "")}};
+}
+
+void ImportColumns::ask_about_similar_headings() {
+    const auto& action = fields_.description();
+    for (const auto column : columns_of("")) {
+        const auto& heading = header_[column];
+        // An export has further columns for the titles of references and the parts of sign-offs.
+        const bool is_of_export = is_export() && heading.find_first_of("(.") != std::string::npos;
+        if (chosen_.contains(column) || is_of_export || !names_.find(heading).paths.empty() ||
+            names_one_of(action.table().columns, heading) ||
+            names_derived_column(action, heading) || heading == registers::kRevisionArgument)
+            continue;
+        bool is_filled = false;
+        for (auto index = header_index_ + 1; index < rows_.size() && !is_filled; ++index)
+            is_filled = !rows_[index][column].shown.empty();
+        const auto similar = std::ranges::find_if(fields_.fields(), [&](const auto& field) {
+            return !takes_files(field) && &field != find_reason_field(fields_) &&
+                   !field.about.is_key && columns_of(field.path).empty() &&
+                   resembles_field(heading, field);
+        });
+        if (is_filled && similar != fields_.fields().end())
+            questions_.push_back(
+                ask_about_column("similar_heading", column, similar->path,
+                                 "fits no field, but resembles " + similar->short_path() + '.'));
     }
 }
 

@@ -54,6 +54,11 @@ class ImportColumns {
     /// Returns the columns of a field, in the order in which they are joined.
     [[nodiscard]] std::vector<std::size_t> columns_of(const std::string& path) const;
     [[nodiscard]] const std::vector<Question>& questions() const { return questions_; }
+    /// Whether an option has assigned the column.
+    [[nodiscard]] bool is_chosen(std::size_t column) const { return chosen_.contains(column); }
+    /// Asks whether the column is to be saved in this field.  `why` follows its heading.
+    [[nodiscard]] Question ask_about_column(const char* code, std::size_t column,
+                                            const std::string& path, const std::string& why) const;
 
   private:
     [[nodiscard]] std::optional<std::size_t> find_column(const std::string& name) const;
@@ -73,6 +78,7 @@ class ImportColumns {
     [[nodiscard]] Question::Choice make_choice(const std::vector<std::size_t>& columns,
                                                const std::string& path) const;
     void check_matches();
+    void ask_about_similar_headings();
 
     client::ArgumentFields fields_;
     ColumnNames names_;

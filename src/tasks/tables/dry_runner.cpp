@@ -35,6 +35,7 @@ ActionEffect read_action_effect(const Json& action, Json& result) {
     const auto token_bytes = kEmptyTokenBytesMin + std::ssize(base::write_json(action)) * 4 / 3;
     ActionEffect effect{
         std::nullopt, {}, number_of(result, "gas") - ledger::kTokenByteGas * token_bytes};
+    if (result.find("doubts") != nullptr) effect.doubts = list_of(result, "doubts");
     for (Json& change : mutable_list_of(result, "changes")) {
         Json* before = change.find_mutable("before");
         Json* after = change.find_mutable("after");
@@ -47,15 +48,18 @@ ActionEffect read_action_effect(const Json& action, Json& result) {
 
 /// Divides the actions if a proxy refuses their size, or the node finds the dry run too expensive.
 std::vector<ActionEffect> request_effects(const Node& node, const std::string& wallet,
-                                          std::span<const Json> actions, bool needs_before) {
+                                          std::span<const Json> actions,
+                                          const Json::Array& addresses, bool needs_before) {
     const auto request_in_halves = [&] {
         const auto half = actions.size() / 2;
-        auto effects = request_effects(node, wallet, actions.first(half), needs_before);
-        std::ranges::move(request_effects(node, wallet, actions.subspan(half), needs_before),
-                          std::back_inserter(effects));
+        auto effects = request_effects(node, wallet, actions.first(half), addresses, needs_before);
+        std::ranges::move(
+            request_effects(node, wallet, actions.subspan(half), addresses, needs_before),
+            std::back_inserter(effects));
         return effects;
     };
-    std::string body = R"({"each":true,"wallet":)" + base::quote_json(wallet) + R"(,"actions":[)";
+    std::string body = R"({"each":true,"wallet":)" + base::quote_json(wallet) +
+                       R"(,"disclosures":)" + base::write_json(Json(addresses)) + R"(,"actions":[)";
     for (const Json& action : actions) body += base::write_json(action) + ',';
     body.replace(body.size() - 1, 1, "]}");
     const auto reply = retry_while_busy(node.clock(), kDryRunRetrySeconds, [&] {
@@ -110,6 +114,7 @@ RecordReader& DryRunner::reader(const std::string& collection) {
 struct DryRunner::Part {
     std::vector<std::size_t> indexes;  // among all actions
     Json::Array actions;
+    Json::Array addresses;  // their disclosures
     bool reveals = false;
     PlainValues values;
     std::size_t bytes = 0;
@@ -143,8 +148,11 @@ std::vector<ActionEffect> DryRunner::run_in_parts(const Json::Array& actions, bo
                 effects[next].refusal = std::move(sealed.error());
                 continue;
             }
+            const auto addresses = sealer_.list_addresses(actions[next], *sealed);
             part.bytes += sealed->action_bytes;
-            if (part.bytes > kDryRunActionBytesMax) break;
+            for (const auto& text : addresses) part.bytes += text.size() + 3;
+            if (part.bytes > kDryRunActionBytesMax && !part.actions.empty()) break;
+            part.addresses.insert(part.addresses.end(), addresses.begin(), addresses.end());
             part.indexes.push_back(next);
             part.actions.push_back(std::move(sealed->action));
             if (!reveals) continue;
@@ -153,7 +161,7 @@ std::vector<ActionEffect> DryRunner::run_in_parts(const Json::Array& actions, bo
         }
         if (part.actions.empty()) continue;
         part.effects = std::async(is_parallel ? std::launch::async : std::launch::deferred, [&] {
-            return request_effects(node_, wallet_, part.actions, part.reveals);
+            return request_effects(node_, wallet_, part.actions, part.addresses, part.reveals);
         });
     }
     return effects;

@@ -24,9 +24,11 @@ struct ActionEffect {
     std::optional<std::string> refusal;
     std::vector<Change> changes = {};
     std::int64_t gas = 0;  // without that for the bytes of the token
+    base::Json::Array doubts = {};
 };
 
-/// Asks a node what actions would do.  The node gets only the digests of private arguments.
+/// Asks a node what actions would do.  Of the private values, the node gets only e-mail
+/// addresses, because its guards need no others.
 class DryRunner {
   public:
     /// `signer` has the key of `wallet`.  It is null inside a node, where no login is needed.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tables/import.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <map>
 #include <ranges>
@@ -17,6 +19,7 @@
 #include "contract/contract.hpp"
 #include "contract/disclosure.hpp"
 #include "tables/batch.hpp"
+#include "tables/fields/frequent_warnings.hpp"
 #include "tables/final_rows.hpp"
 #include "tables/record_search.hpp"
 #include "tables/registers/correction.hpp"
@@ -125,6 +128,7 @@ Import::Import(Node node, ImportSettings settings, const ImportFile& file, Impor
     : node_{std::move(node)},
       settings_{std::move(settings)},
       columns_{file.columns()},
+      has_marks_{file.has_marks()},
       sealer_{node_, !has_reason_column(columns_)},
       journal_{std::move(journal)} {
     find_correction();
@@ -193,12 +197,14 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
     identify_rows(wallet, numbers);
 
     auto valid = select_rows(is_valid_row);
+    const auto organisation = organisation_of(node_.get("/v1/wallets/" + wallet));
     if (columns_.fields().description().takes_record() && settings_.correction.empty()) {
         order_by_references(columns_.fields(), valid);
         numbers.put_unnumbered_last(valid);
         std::set<std::string> readers{settings_.readers.begin(), settings_.readers.end()};
-        if (!readers.empty()) readers.insert(organisation_of(node_.get("/v1/wallets/" + wallet)));
-        RegisterChecker checker{runner, columns_, node_, readers};
+        if (!readers.empty()) readers.insert(organisation);
+        RegisterChecker checker{
+            runner, columns_, node_, {readers, settings_.allows_revert, has_marks_}};
         check_in_parts([&](const auto& part, const auto& next) { checker.check(part, next); },
                        valid, progress);
     } else {
@@ -220,7 +226,6 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
     for (auto* row : valid) {
         // A function without collections is called for its events.
         if (collections.empty() && is_valid_row(*row)) row->status = RowStatus::added;
-        refuse_mistyped_value(columns_.fields(), *row);
         if (row->is_unsaved() && !row->empty_field.empty())
             row->refuse({"missing", row->empty_field + " is missing.",
                          Json::object({{"field", row->empty_field}}),
@@ -228,6 +233,7 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
     }
     require_same_fields(node_, settings_.action, columns_.fields().schema());
     recognise_sent_rows(valid);
+    numbers.follow_saved_rows(node_, runner, valid, settings_.allows_revert);
     if (std::ranges::any_of(valid, [&](const auto* row) { return numbers.is_unnumbered(*row); })) {
         auto& reader = runner.reader(columns_.fields().description().table().name);
         if (!settings_.adds_unnumbered) numbers.refuse_unnumbered(valid, reader.count_records());
@@ -235,9 +241,35 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
     }
     refuse_duplicates(&ImportRow::record);
     refuse_outdated_rows(runner, signer == nullptr);
-    if (!settings_.allows_revert) refuse_taken_numbers(node_, columns_, valid);
-    for (const auto& name : collections) warn_of_similar_keys(node_, name, valid);
-    warn_of_doubtful_identifiers(node_, columns_, valid);
+    if (!settings_.allows_revert) {
+        refuse_taken_numbers(node_, columns_, valid);
+        refuse_deleted_records(node_, runner, valid);
+    }
+    find_number_jumps(node_, columns_, organisation, valid);
+    find_look_alike_rows(runner, columns_, valid);
+    settle_doubts(columns_, force_, valid);
+    merge_frequent_warnings(rows_);
+}
+
+std::vector<Question> Import::ask_about_replaced_values() const {
+    std::map<std::string, int> replaced;  // the first row, by member
+    if (!settings_.asks_before_replacing || columns_.is_export()) return {};
+    for (const auto& row : rows_)
+        for (const auto& change : row.changes)
+            if (!change.before.is_null() && change.before != Json{""} &&
+                change.before != Json{Json::Array{}})
+                replaced.emplace(change.member, row.number);
+    std::vector<Question> questions;
+    for (std::size_t column = 0; column < columns_.paths().size(); ++column) {
+        const auto* field = columns_.fields().find(columns_.paths()[column]);
+        if (field != nullptr && field->steps.size() > 1 && replaced.contains(field->steps[1]) &&
+            !columns_.is_chosen(column))
+            questions.push_back(columns_.ask_about_column(
+                "replaces_values", column, field->path,
+                fmt::format("would replace or empty stored values, as in row {}.",
+                            replaced.at(field->steps[1]))));
+    }
+    return questions;
 }
 
 void Import::identify_rows(const std::string& wallet, const RunningNumbers& numbers) {
@@ -259,7 +291,9 @@ void Import::refuse_outdated_rows(DryRunner& runner, bool is_preview) {
             row->refuse({"restores_erased",
                          "The row would bring back a value that was erased or emptied. Remove the "
                          "row, or pass --restore-erased if that was a mistake."});
-        if (row->restores_erased || settings_.allows_revert || row->record.empty()) continue;
+        if (row->restores_erased || settings_.allows_revert || row->is_merged ||
+            row->record.empty())
+            continue;
         try {
             refuse_reverting_row(runner, columns_.fields(), *row);
         } catch (const RefusedError& no_history) {
@@ -281,11 +315,14 @@ void Import::recognise_sent_rows(const RowList& rows) {
     for (const auto& [id, found] : request_applied(node_, ids))
         heights[id] = number_of(found, "height");
     for (auto* row : rows) {
-        if (row->only_assigns) continue;
+        if (row->is_decided_by_record()) continue;
         for (const auto& sent : journal_.find(*row)) {
             const auto& id = sent.transaction;
             if (!heights.contains(id)) heights[id] = request_applied_height(node_, id);
-            if (heights[id] == 0) continue;
+            // Otherwise the record has changed since.
+            if (heights[id] == 0 ||
+                (row->status != RowStatus::unchanged && row->record_height > heights[id]))
+                continue;
             row->receipt = {id, sent.action, heights[id]};
             row->set_status(RowStatus::unchanged, "An earlier run has saved this row.");
         }
@@ -343,8 +380,11 @@ void Import::send(jose::Signer& signer, const RowProgress& progress,
     settle_open_outcomes(node_, signer.key().id());
     if (unsaved.empty()) return;
     journal_.keep_only(rows_);
+    auto force = force_;
+    for (const auto* row : unsaved)
+        for (const auto& code : row->forced) force.add(code);
     RowSender sender{{node_, settings_.action, columns_.fields().schema(), seq_,
-                      settings_.wait_seconds, settings_.prints_warning},
+                      settings_.wait_seconds, settings_.prints_warning, force.to_parameter()},
                      sealer_,
                      signer,
                      journal_};

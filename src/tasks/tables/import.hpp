@@ -5,8 +5,9 @@
 // 1. The schema of the function turns cells into arguments (ImportFile).
 // 2. A dry run shows which record the row writes, and what would change (RowChecker).
 // 3. If the contract refuses the row, a record may have its values already (RecordSearch).
-// 4. An earlier run may have sent the row (ImportJournal).
-// 5. A row of an old file may undo an erasure or a correction (row_safeguards.hpp).
+// 4. If no record shows it, an earlier run may have sent the row (ImportJournal).
+// 5. A row of an old file may undo an erasure, a deletion or a correction (row_safeguards.hpp).
+// 6. The row may be damaged or mistyped (row_doubts.hpp).
 // For a generated action, the description of its contract replaces 2 and 3 (RegisterChecker).
 // The rows that remain are sent (RowSender).
 //
@@ -19,15 +20,15 @@
 #include "client/node.hpp"
 #include "tables/import_file.hpp"
 #include "tables/registers/row_sealer.hpp"
+#include "tables/row_doubts.hpp"
 #include "tables/row_sender.hpp"
 
 namespace tables {
 
-class DryRunner;
 class RunningNumbers;
 
 struct ImportSettings {
-    std::string action;
+    std::string action = {};
     std::string correction = {};  // empty: update_X for register_X, add_X and the like
     int wait_seconds = 600;       // for one block, and for its finality
     bool prints_warning = true;   // for example, that only one node has the values
@@ -38,6 +39,9 @@ struct ImportSettings {
     /// Saves rows without a running number although the collection has records.
     bool adds_unnumbered = false;
     bool seeks_equal_records = true;  // for the rows without a running number
+    std::string force = {};           // the value of `--force`
+    /// The file comes from another system, whose column can have a name that only happens to fit.
+    bool asks_before_replacing = false;
 };
 
 /// Returns the fields that the rows have for an action.  The name of a declared collection means
@@ -60,6 +64,8 @@ class Import {
     /// Is like `check`, for a node that checks the rows of its caller.  It does not wait for
     /// pending transactions, and `send` must not follow.
     void preview(const std::string& wallet, const RowProgress& progress);
+    /// Returns the questions that the check has raised.  `send` must not follow if there is one.
+    [[nodiscard]] std::vector<Question> ask_about_replaced_values() const;
     /// An action of the rows that are to be saved, and its argument for the reason of the import.
     struct ReasonUse {
         std::string action;
@@ -93,6 +99,8 @@ class Import {
     client::Node node_;
     ImportSettings settings_;
     const ImportColumns& columns_;
+    bool has_marks_;
+    api::Force force_ = parse_import_force(settings_.force);
     RowSealer sealer_;
     ImportJournal journal_;
     std::vector<ImportRow> rows_;

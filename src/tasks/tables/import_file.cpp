@@ -107,34 +107,6 @@ sheets::Sheet add_wanted_links(sheets::Sheet sheet, const client::ArgumentFields
     return sheet;
 }
 
-constexpr std::int64_t kSeparateWarningsMax = 3;
-
-/// Nobody reads a warning that stands in many rows.  If it is about the look of a whole column,
-/// only the first row keeps it, with the number of the others.
-void merge_frequent_warnings(std::vector<ImportRow>& rows) {
-    constexpr std::array kColumnCodes{"became_date",  "decimal_id",  "guessed_century", "last_zero",
-                                      "lost_zeros",   "placeholder", "time_of_day",     "time_zone",
-                                      "percent",      "shown_code",  "unlikely_date",   "no_time",
-                                      "may_be_range", "rounded"};
-    std::map<std::pair<std::string, std::optional<std::size_t>>, std::int64_t> counts;
-    for (const auto& row : rows)
-        for (const auto& warning : row.warnings)
-            if (std::ranges::contains(kColumnCodes, warning.code))
-                ++counts[{warning.code, warning.column}];
-    std::erase_if(counts, [](const auto& one) { return one.second <= kSeparateWarningsMax; });
-    for (auto& row : rows)
-        for (auto& warning : std::exchange(row.warnings, {})) {
-            if (const auto found = counts.find({warning.code, warning.column});
-                found != counts.end()) {
-                const auto count = std::exchange(found->second, 0);
-                if (count == 0) continue;
-                warning.message += fmt::format(" The same holds for {} further rows.", count - 1);
-                warning.params.set("further", count - 1);
-            }
-            row.warnings.push_back(std::move(warning));
-        }
-}
-
 }  // namespace
 
 ImportFile::ImportFile(std::string_view bytes, const client::ArgumentFields& fields,
@@ -312,7 +284,8 @@ std::vector<ImportRow> ImportFile::read_rows(client::NormalTexts& texts,
         read_computed_cells(source_row, rows[i]);
     }
     warn_of_odd_rows(rows);
-    merge_frequent_warnings(rows);
+    const auto kept = parse_row_list("keep-rows", choices_.kept_rows);
+    for (auto& row : rows) row.is_kept = kept.contains(row.number);
     return rows;
 }
 
@@ -402,9 +375,14 @@ std::vector<OddRow> ImportFile::list_odd_rows() const {
     // A new record has no running number.
     if (const auto* first = grid.end > 0 ? columns_.fields().find(columns_.paths()[0]) : nullptr)
         grid.begin = first->about.is_number ? 1 : 0;
+    if (grid.begin >= grid.end) return {};
     auto odd = find_odd_rows(grid, sheet_.rows[header_index_], sheet_.merged_rows);
     const auto kept = parse_row_list("keep-rows", choices_.kept_rows);
     std::erase_if(odd, [&kept](const OddRow& one) { return kept.contains(one.row.number()); });
+    // The rows of a proposal were reviewed, and look different without those that it has left out.
+    for (auto& one : odd)
+        if (!choices_.range.empty() && (one.oddity == Oddity::other || one.oddity == Oddity::apart))
+            one.oddity = Oddity::unusual;
     return odd;
 }
 

@@ -56,6 +56,8 @@ class ImportFile {
     /// Whether another reading of the file has the same header, and takes the same rows.
     [[nodiscard]] bool has_same_rows(const ImportFile& other) const;
     [[nodiscard]] FileFormat format() const;
+    /// See sheets::Sheet.
+    [[nodiscard]] bool has_marks() const { return sheet_.has_marks; }
     [[nodiscard]] int header_row() const { return sheet_.rows[header_index_].number(); }
     [[nodiscard]] const std::vector<std::string>& header() const { return columns_.header(); }
     [[nodiscard]] const ImportColumns& columns() const { return columns_; }

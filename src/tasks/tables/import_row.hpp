@@ -29,6 +29,14 @@ struct ComputedCell {
     base::Json value;
 };
 
+/// A cell that the user and a colleague have changed.  An empty value is null.
+struct CellConflict {
+    std::string member;
+    base::Json exported;
+    base::Json present;
+    base::Json given;
+};
+
 /// A row of an imported file, and what becomes of it.
 struct ImportRow {
     int number = 0;
@@ -44,12 +52,18 @@ struct ImportRow {
     /// By column: the text of its cell, if its type has changed.  An old file has the old spelling.
     std::map<std::string, std::string> spellings;
     std::string exported_revision;  // of its record, if the row comes from an export
+    bool is_kept = false;           // the user insists on it
     RowStatus status = RowStatus::added;
     std::string record;                // COLLECTION/KEY, if it is known
     std::string note;                  // the fault, or what is corrected
     std::optional<Remark> fault;       // none if `note` has the words of a contract
     std::vector<Remark> warnings;      // do not keep the row from being saved
     std::vector<ValueChange> changes;  // of `record`
+    std::vector<CellConflict> conflicts;
+    std::set<std::string> doubts;    // the codes of those warnings that are doubts (row_doubts.hpp)
+    std::set<std::string> forced;    // the doubts of the node that its transaction must answer
+    std::int64_t record_height = 0;  // of the last change of `record`, if it was compared
+    bool is_merged = false;          // see registers/cell_merge.hpp
     /// The history of `record`, as far as it concerns `changes`.  It is empty unless it has come
     /// with the record.
     base::Json::Array versions;
@@ -71,6 +85,11 @@ struct ImportRow {
     void refuse(Remark why) {
         set_status(RowStatus::faulty, why.message);
         fault = std::move(why);
+    }
+    /// Whether the ledger shows that the row is not saved, whatever an earlier run has sent.
+    [[nodiscard]] bool is_decided_by_record() const {
+        return only_assigns || !conflicts.empty() ||
+               (status == RowStatus::added && !record.empty());
     }
     [[nodiscard]] bool is_unsaved() const {
         return (status == RowStatus::added || status == RowStatus::corrected) &&

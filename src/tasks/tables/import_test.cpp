@@ -122,7 +122,8 @@ TEST(ImportedAddress, is_refused_if_it_is_mistyped_and_new) {
                                     {{"alice", {"clerk", "reads_people"}}}}};
     const auto& clerk = node.user("alice");
     clerk.submit(
-        R"([{"action":"create_people","record":{"id":1,"mail":"ada.@example.org","town":"Ulm"}}])");
+        R"([{"action":"create_people","record":{"id":1,"mail":"ada.@example.org","town":"Ulm"}}])",
+        "mistyped_address");
     const auto rows = clerk.import_table(
         "people", "id,mail,town\n1,ada.@example.org,Kiel\n2,mailto:bo@example.org,Kiel\n");
     EXPECT_EQ(rows.at(0).status, RowStatus::corrected);

@@ -72,6 +72,8 @@ PreviewOptions read_preview_options(const Json& json) {
     options.settings.restores_erased = flag("restore_erased");
     options.settings.adds_unnumbered = flag("add_unnumbered");
     options.settings.seeks_equal_records = !flag("known_new");
+    options.settings.asks_before_replacing = flag("changes");
+    options.settings.force = text("force");
     options.checks = flag("check");
     return options;
 }
@@ -134,18 +136,29 @@ Json::Array describe_value_changes(const std::vector<ValueChange>& changes) {
     return list;
 }
 
+Json::Array describe_conflicts(const std::vector<CellConflict>& conflicts) {
+    Json::Array list;
+    for (const auto& [member, exported, present, given] : conflicts) {
+        list.push_back(Json::object({{"member", member}}));
+        for (const auto& [name, value] :
+             {std::pair{"exported", &exported}, {"present", &present}, {"given", &given}})
+            if (!value->is_null()) list.back().set(name, *value);
+    }
+    return list;
+}
+
 }  // namespace
 
 std::optional<PreviewOptions> parse_preview_options(std::string_view text) {
     const auto json = base::parse_json(text);
-    if (!json ||
-        !base::has_members(
-            *json, {},
-            {"add_unnumbered", "allow_revert",  "check",    "date_order",     "decimal_mark",
-             "edits",          "empty_misfits", "encoding", "find_by",        "header_row",
-             "joins",          "known_new",     "left_out", "maps",           "no_header",
-             "omit_rows",      "own_time_zone", "range",    "restore_erased", "round",
-             "sheet",          "time_zone",     "headings", "keep_rows",      "unfold_rows"}))
+    if (!json || !base::has_members(
+                     *json, {}, {"add_unnumbered", "allow_revert", "check",          "date_order",
+                                 "decimal_mark",   "edits",        "empty_misfits",  "encoding",
+                                 "find_by",        "header_row",   "joins",          "known_new",
+                                 "left_out",       "maps",         "no_header",      "omit_rows",
+                                 "own_time_zone",  "range",        "restore_erased", "round",
+                                 "sheet",          "time_zone",    "headings",       "keep_rows",
+                                 "unfold_rows",    "changes",      "force"}))
         return std::nullopt;
     try {
         return read_preview_options(*json);
@@ -234,7 +247,11 @@ Json describe_checked_row(const ImportRow& row, std::vector<std::string> cells,
     if (base::write_json(row.action) != given) json.set("given", *base::parse_json(given));
     if (!row.record.empty()) json.set("record", row.record);
     if (!row.changes.empty()) json.set("changes", describe_value_changes(row.changes));
-    if (row.only_assigns) json.set("only_assigns", true);
+    for (const auto& [name, codes] : {std::pair{"doubts", &row.doubts}, {"force", &row.forced}})
+        if (!codes->empty()) json.set(name, Json::Array(codes->begin(), codes->end()));
+    if (!row.conflicts.empty()) json.set("conflicts", describe_conflicts(row.conflicts));
+    if (row.is_decided_by_record()) json.set("decided_by_record", true);
+    if (row.record_height > 0) json.set("record_height", row.record_height);
     if (row.occurrence > 0) json.set("occurrence", row.occurrence);
     if (row.level > 0) json.set("level", row.level);
     json.set("gas", row.gas);

@@ -6,6 +6,7 @@
 
 #include "client/client.hpp"
 #include "tables/record_comparison.hpp"
+#include "tables/row_doubts.hpp"
 
 namespace tables {
 
@@ -64,6 +65,7 @@ RowList RowChecker::try_action(const RowList& rows, const std::string& name) {
 
 void RowChecker::classify(ImportRow& row, const ActionEffect& effect) {
     row.gas = effect.gas;
+    for (const Json& doubt : effect.doubts) add_node_doubt(columns_, doubt, row);
     row.set_status(RowStatus::added, {});
     row.restores_erased = std::ranges::any_of(effect.changes, [](const auto& change) {
         return restores_erased_value(change.before, change.after);

@@ -6,17 +6,15 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <utility>
 
 #include "base/loose_json.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
-#include "client/identifiers/identifier_doubts.hpp"
-#include "client/identifiers/similar_keys.hpp"
+#include "client/lists/similar_keys.hpp"
 #include "registers/cell.hpp"
-#include "tables/fields/field_reader.hpp"
-#include "text/normal_form.hpp"
 
 namespace tables {
 
@@ -66,17 +64,6 @@ std::vector<ValueChange> select_changed_fields(const ArgumentFields& fields, con
     return changes;
 }
 
-/// Returns a version in the columns and types of today.  An old spelling that the row repeats
-/// counts as the value that the row makes of it.
-Json read_version(const Json& stored, const registers::Table& table, const ImportRow& row) {
-    auto record = table.present_form(stored);
-    for (const auto& [member, before, after] : row.changes)
-        if (const Json* value = record.find(member);
-            value && row.spellings.contains(member) && *value == Json{row.spellings.at(member)})
-            record.set(member, after);
-    return record;
-}
-
 /// A row converts the cells that it repeats, which changes no value.
 void drop_conversions(std::vector<ValueChange>& changes, const Json& present,
                       const registers::Table& table) {
@@ -89,47 +76,26 @@ void drop_conversions(std::vector<ValueChange>& changes, const Json& present,
     });
 }
 
-/// `exported` is the record as the export had it, or null if the history lacks that revision.
-void refuse_conflict(const Json& exported, const std::vector<ValueChange>& changes,
-                     ImportRow& row) {
-    std::vector<std::string> members;
-    for (const auto& [member, current, given] : changes)
-        if (const Json* old = exported.find(member);
-            exported.is_null() || (old != nullptr ? *old : Json{}) != current)
-            members.push_back(member);
-    if (members.empty()) return;
-    row.refuse({"conflict",
-                fmt::format("Somebody has changed {} of {} since revision {}, which your file has. "
-                            "Compare it with `jotchain history`. If your file is right, pass "
-                            "--allow-revert.",
-                            fmt::join(members, ", "), row.record, row.exported_revision),
+/// Without a revision, nothing tells an old cell from one that the user has changed back.
+void refuse_earlier_values(const std::set<std::string>& members, ImportRow& row) {
+    row.refuse({"earlier_value",
+                fmt::format("The row gives {} of {} an earlier value, so it may undo a correction. "
+                            "If your file is right, pass --allow-revert.",
+                            fmt::join(members, ", "), row.record),
                 Json::object({{"members", Json::Array(members.begin(), members.end())},
                               {"record", row.record}})});
 }
 
-/// Without a revision, nothing tells an old cell from one that the user has changed back.
-void warn_of_earlier_values(const std::set<std::string>& members, ImportRow& row) {
-    for (const auto& member : members)
-        row.warnings.push_back({"earlier_value",
-                                fmt::format("{} of {} returns to an earlier value. If your file is "
-                                            "older than its correction, this undoes it.",
-                                            member, row.record),
-                                Json::object({{"member", member}, {"record", row.record}})});
-}
-
-/// A new row of an export has no history if it comes from another network, or has a new key.
-void refuse_deleted_record(RecordReader& reader, const std::string& key, ImportRow& row) {
-    bool has_existed = false;
-    reader.read_history(key, [&](const Json&) { has_existed = true; });
-    if (has_existed)
-        row.refuse({"was_deleted",
-                    fmt::format("Somebody has deleted {} since your file was exported. To bring it "
-                                "back, pass --allow-revert.",
-                                row.record),
-                    Json::object({{"record", row.record}})});
-}
-
 }  // namespace
+
+Json read_version(const Json& stored, const registers::Table& table, const ImportRow& row) {
+    auto record = table.present_form(stored);
+    for (const auto& [member, before, after] : row.changes)
+        if (const Json* value = record.find(member);
+            value && row.spellings.contains(member) && *value == Json{row.spellings.at(member)})
+            record.set(member, after);
+    return record;
+}
 
 void note_versions(const ListedRecord& record, const registers::Table& description,
                    ImportRow& row) {
@@ -172,17 +138,12 @@ bool fills_cleared_column(DryRunner& runner, const ImportRow& row) {
 
 void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, ImportRow& row) {
     auto changes = select_changed_fields(fields, row);
-    const bool is_exported_once = row.status == RowStatus::added && !row.exported_revision.empty();
-    if (changes.empty() && !is_exported_once) return;
+    if (changes.empty()) return;
     const auto slash = row.record.find('/');
     auto& reader = runner.reader(row.record.substr(0, slash));
-    if (is_exported_once) return refuse_deleted_record(reader, row.record.substr(slash + 1), row);
     const auto& description = runner.describe(row.record.substr(0, slash));
     bool is_current = true;
     bool is_certain = false;
-    // Until the exported revision is found, each change may replace that of a colleague.
-    bool is_outdated = false;
-    std::optional<Json> exported;
     std::set<std::string> returning;  // members that get an earlier value again
     const auto key = row.record.substr(slash + 1);
     const auto compare = [&](const Json& version) {
@@ -190,26 +151,16 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
         const bool was_current = std::exchange(is_current, false);
         if (is_certain || !stored) return;
         const auto record = read_version(*stored, description, row);
-        const Json* revision = record.find(registers::kRevisionArgument);
-        const bool is_exported =
-            revision != nullptr && base::write_json(*revision) == row.exported_revision;
         if (was_current) {
             drop_conversions(changes, record, description);
             is_certain = changes.empty();
-            is_outdated = revision != nullptr && !row.exported_revision.empty() && !is_exported;
             return;
         }
-        if (is_exported && !exported) exported = record;
         for (const auto& change : changes)
             if (has_changed_values(record, {change}, std::equal_to<>{}))
                 returning.insert(change.member);
-        // The user may have edited other cells of an exported row, so one old value is enough.
-        const bool has_unedited_cell =
-            is_exported && std::ranges::any_of(changes, [&](const ValueChange& change) {
-                return has_changed_values(record, {change}, std::equal_to<>{});
-            });
-        if (!has_unedited_cell && !has_changed_values(record, changes, may_be_same_value)) return;
-        is_certain = has_unedited_cell || has_changed_values(record, changes, std::equal_to<>{});
+        if (!has_changed_values(record, changes, may_be_same_value)) return;
+        is_certain = has_changed_values(record, changes, std::equal_to<>{});
         const char* reason =
             is_certain ? "would undo a correction, because it has the old"
                        : "may undo a correction, but it cannot be compared with the old private";
@@ -226,71 +177,31 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
         throw RefusedError{"The rows cannot be compared with the existing records yet, because the "
                            "node has started from a snapshot. Wait until it has validated the "
                            "history, or use another node with --node."};
-    if (is_outdated && row.is_unsaved()) refuse_conflict(exported.value_or(Json{}), changes, row);
-    if (row.exported_revision.empty() && row.is_unsaved()) warn_of_earlier_values(returning, row);
+    if (!returning.empty() && row.is_unsaved()) refuse_earlier_values(returning, row);
 }
 
-void refuse_mistyped_value(const client::ArgumentFields& fields, ImportRow& row) {
-    const auto is_saved = [&](const Remark& warning) {
-        if (warning.code != kEarlyYearCode && warning.code != kMistypedAddressCode) return false;
-        const auto* field = fields.find(base::loose::text_or_empty(warning.params, "field"));
-        const base::Json* value = field != nullptr ? field->find_in(row.action) : nullptr;
-        const auto adds_value = [value](const ValueChange& change) {
-            const auto text = base::write_json(*value);
-            return base::write_json(change.after).contains(text) &&
-                   !base::write_json(change.before).contains(text);
-        };
-        return value != nullptr &&
-               (row.status == RowStatus::added || std::ranges::any_of(row.changes, adds_value));
-    };
-    const auto found = std::ranges::find_if(row.warnings, is_saved);
-    if (!row.is_unsaved() || found == row.warnings.end()) return;
-    row.refuse(std::move(*found));
-    row.warnings.erase(found);
+void refuse_deleted_record(ImportRow& row) {
+    row.refuse(
+        {"was_deleted",
+         fmt::format("Somebody has deleted {}. To bring it back, pass --allow-revert.", row.record),
+         Json::object({{"record", row.record}})});
 }
 
-void warn_of_doubtful_identifiers(const Node& node, const ImportColumns& columns, RowList rows) {
-    std::erase_if(rows, [](const auto* row) { return !row->is_unsaved(); });
-    std::vector<const Json*> actions;
-    for (const auto* row : rows) actions.push_back(&row->action);
-    for (const auto& doubt : find_identifier_doubts(node, columns.fields(), actions)) {
-        auto& row = *rows[doubt.action];
-        const auto cells = columns.columns_of(doubt.field->path);
-        if (cells.empty() ||
-            (row.status == RowStatus::corrected &&
-             std::ranges::count(row.changes, doubt.field->short_path(), &ValueChange::member) == 0))
-            continue;
-        row.warnings.push_back(
-            {doubt.is_jump ? "number_jump" : "similar_value", doubt.describe(),
-             Json::object(
-                 {{"field", doubt.field->path}, {"given", doubt.text}, {"instead", doubt.other}}),
-             cells.front()});
-    }
-}
-
-void warn_of_similar_keys(const Node& node, const std::string& collection, const RowList& rows) {
-    const auto prefix = collection + '/';
-    auto added = rows;
-    std::erase_if(added, [&](const auto* row) {
-        return row->status != RowStatus::added || !row->record.starts_with(prefix);
-    });
-    if (added.empty()) return;
-    std::set<std::string> keys;
-    for (const auto* row : added) keys.insert(row->record.substr(prefix.size()));
-    const auto stored = find_similar_keys(node, collection, keys);
-    std::map<std::string, const ImportRow*> first_rows;  // by what their keys look like
-    for (auto* row : added) {
-        const auto key = row->record.substr(prefix.size());
-        auto other = first_rows.emplace(text::look_alike_key(key), row).first->second->record;
-        if (const auto found = stored.find(key); found != stored.end())
-            other = prefix + found->second;
-        if (other == row->record) continue;
-        row->warnings.push_back(
-            {"similar_key",
-             row->record + " differs from " + other +
-                 " only in capitalisation, leading zeros or characters that look alike, and "
-                 "becomes a second record.",
-             Json::object({{"other", other}, {"record", row->record}})});
+void refuse_deleted_records(const Node& node, DryRunner& runner, const RowList& rows) {
+    std::map<std::string, std::map<std::string, ImportRow*>> added;  // by collection and key
+    for (auto* row : rows)
+        if (const auto slash = row->record.find('/');
+            row->is_unsaved() && row->status == RowStatus::added && slash != std::string::npos)
+            added[row->record.substr(0, slash)][row->record.substr(slash + 1)] = row;
+    for (const auto& [collection, by_key] : added) {
+        auto reader = runner.reader(collection);
+        reader.skip_private_values();
+        const auto keys = std::ranges::to<std::set>(std::views::keys(by_key));
+        for (const auto& key : find_former_keys(node, collection, keys)) {
+            bool has_existed = false;  // and not only in a block that was undone
+            reader.read_history(key, [&](const Json&) { has_existed = true; });
+            if (has_existed) refuse_deleted_record(*by_key.at(key));
+        }
     }
 }
 

@@ -41,7 +41,7 @@ RowSender::RowSender(Settings settings, const RowSealer& sealer, jose::Signer& s
       sealer_{sealer},
       signer_{signer},
       journal_{journal},
-      batches_{settings_.node},
+      batches_{settings_.node, settings_.force},
       batch_size_{kTransactionsPerBatch},
       outcome_{settings_.node, signer.key().id()} {
     const auto network = settings_.node.get("/v1/network");
@@ -143,9 +143,10 @@ void RowSender::use_reply(const http::HttpReply& reply) {
         require_same_fields(settings_.node, settings_.action, settings_.schema);
     auto sent = std::move(signed_.front());
     signed_.pop_front();
-    if (answer.find("failure")) {
+    if (answer.find("failure") || answer.find("doubts")) {
         take_back_signed();
-        const auto again = remove_failed_row(sent.rows, answer);
+        const auto again = answer.find("failure") ? remove_failed_row(sent.rows, answer)
+                                                  : remove_doubtful_rows(sent.rows, answer);
         queue_.insert(queue_.begin(), again.begin(), again.end());
         batch_size_ = 1;  // the next rows may fail too
         return;
@@ -262,6 +263,18 @@ RowList RowSender::remove_failed_row(RowList rows, const Json& answer) {
     }
     (*failed)->set_status(RowStatus::faulty, text_of(failure, "message"));
     rows.erase(failed);
+    return rows;
+}
+
+RowList RowSender::remove_doubtful_rows(RowList rows, const Json& answer) {
+    for (const Json& doubt : list_of(answer, "doubts")) {
+        const auto index = doubt.find("action") ? number_of(doubt, "action") : -1;
+        if (index < 0 || index >= std::ssize(rows))
+            throw RefusedError{text_of(answer, "detail") + ' ' + advise_force(answer)};
+        rows[static_cast<std::size_t>(index)]->refuse(
+            {text_of(doubt, "code"), text_of(doubt, "message") + ' ' + advise_force(answer)});
+    }
+    std::erase_if(rows, [](const auto* row) { return row->status == RowStatus::faulty; });
     return rows;
 }
 

@@ -36,6 +36,7 @@ class RowSender {
         std::int64_t seq = 0;
         int wait_seconds = 0;
         bool prints_warning = true;  // the first one of the node
+        std::string force = {};      // the value of that parameter
     };
     RowSender(Settings settings, const RowSealer& sealer, jose::Signer& signer,
               ImportJournal& journal);
@@ -70,6 +71,8 @@ class RowSender {
     base::Json wait_for_result(const std::string& id) const;
     /// `answer` has the receipt of a failed transaction.  Returns the rows that must be sent again.
     RowList remove_failed_row(RowList rows, const base::Json& answer);
+    /// Does the same for the doubts that have arisen since the check.
+    static RowList remove_doubtful_rows(RowList rows, const base::Json& answer);
 
     Settings settings_;
     const RowSealer& sealer_;

@@ -13,6 +13,7 @@
 #include "tables/exports/report.hpp"
 #include "tables/layout/drop_down_lists.hpp"
 #include "tables/layout/joined_sheets.hpp"
+#include "tables/layout/stacked_lists.hpp"
 #include "tables/layout/table_selection.hpp"
 #include "tables/sheet_layout.hpp"
 
@@ -96,11 +97,14 @@ ChosenSheet read_whole_sheet(std::string_view bytes, const ImportChoices& choice
         return {std::move(*list)};
     if (auto joined = read_joined_sheet(bytes, choices.sheet))
         return {std::move(joined->sheet), {}, std::move(joined->notes)};
-    auto read = sheets::read_sheet(bytes, {.encoding = choices.encoding, .sheet = choices.sheet});
+    const auto stacked = StackedName::parse(choices.sheet);
+    auto read = sheets::read_sheet(
+        bytes, {.encoding = choices.encoding, .sheet = stacked ? stacked->sheet : choices.sheet});
     if (!read) refuse_unreadable(read.error());
     ChosenSheet chosen{std::move(*read)};
     if (chosen.sheet.encoding_certainty != sheets::Certainty::certain)
         chosen.questions.push_back(ask_for_encoding(chosen.sheet));
+    if (stacked) stack_lists(chosen.sheet, stacked->header_row);
     return chosen;
 } catch (const sheets::Refusal& refusal) {
     refuse_unreadable(refusal);

@@ -51,6 +51,8 @@ void stream_checked_rows(const TableCall& call, ImportSettings settings, const I
         reported = call.node.clock().steady_now();
         stream_json(call, "checked", static_cast<std::int64_t>(done));
     });
+    for (const auto& question : job.ask_about_replaced_values())
+        stream_json(call, "question", describe_question(question));
     stream_json(call, "public", describe_public_texts(job));
     std::string line;
     for (std::size_t i = 0; i < given.size(); ++i) {

@@ -214,11 +214,12 @@ class Office {
         records_.writes.push_back(std::move(action));
     }
     void submit(const std::string& action, const char* user = "alice") {
-        write([=](TestNode& node) { node.user(user).submit('[' + action + ']'); });
+        write([=](TestNode& node) { node.user(user).submit('[' + action + ']', "number_jump"); });
     }
     void edit(const design::Change& change) {
         write([change](TestNode& node) {
-            node.user("founder").change_register("office", {{"permits", change}});
+            node.user("founder").change_register("office", {{"permits", change}},
+                                                 "values_unconverted");
         });
     }
     void end_certificates_with(const std::string& column) {
@@ -228,7 +229,11 @@ class Office {
         const auto file = fmt::format("id,{}\n{},{}\n", records_.column, key,
                                       write_date(records_.permits[key].last_day.value()));
         write([file](TestNode& node) {
-            if (const auto fault = node.user("alice").import_table("permits", file).at(0).fault)
+            if (const auto fault =
+                    node.user("alice")
+                        .import_table("permits", file, {}, {}, {.allows_revert = true})
+                        .at(0)
+                        .fault)
                 throw BrokenPromise{"a last day is refused", fault->code};
         });
     }

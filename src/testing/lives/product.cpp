@@ -241,7 +241,7 @@ void Product::publish_views(const char* list) const {
 void Product::register_source(const std::string& source) const {
     const auto height = request_height();
     try {
-        admin().register_source(source);
+        admin().register_source(source, "values_unconverted");
     } catch (const client::RefusedError& error) {
         if (request_height() == height) throw;
         throw std::runtime_error{
@@ -294,7 +294,7 @@ Refusal Product::submit(const Act& act, const std::string& action, Json argument
         arguments.set("@readers", Json::Array{"alpha"});
     arguments.set("action", action);
     return catch_refusal(
-        [&] { node_.user(act.user).submit('[' + base::write_json(arguments) + ']'); });
+        [&] { node_.user(act.user).submit('[' + base::write_json(arguments) + ']', "true"); });
 }
 
 Json Product::request_record(const std::string& collection, const std::string& key) const {

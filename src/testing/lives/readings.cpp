@@ -10,6 +10,7 @@
 #include "client/changes/as_of.hpp"
 #include "client/changes/change_log.hpp"
 #include "client/client.hpp"
+#include "client/lists/collections.hpp"
 #include "client/records.hpp"
 #include "contract/formats.hpp"
 #include "os/whole_file.hpp"
@@ -172,12 +173,16 @@ Table read_export(const Product& product, int day, bool is_earlier, const std::s
         node, selection, selection.at ? selection.at->height : product.request_height());
     const auto sheet = exported.to_sheet(exported.choose_columns({}));
     const auto header = sheet.header();
+    const auto items = client::request_table(node, "items");
     Table table{is_earlier ? "an earlier day" : "the export", day};
     for (std::size_t line = 1; line < sheet.rows.size(); ++line) {
         Row row;
-        for (std::size_t column = 0; column < header.size(); ++column)
-            row.texts[header[column]] =
-                decode_value(loose::items_or_none(sheet.rows.read(line)).at(column));
+        for (std::size_t column = 0; column < header.size(); ++column) {
+            const auto text = decode_value(loose::items_or_none(sheet.rows.read(line)).at(column));
+            // The model has no marks for stored columns.
+            const bool is_mark = text.starts_with('#') && items->find(header[column]) != nullptr;
+            row.texts[header[column]] = is_mark ? "" : text;
+        }
         table.rows[find_text(row.texts, "id")] = row;
     }
     return table;

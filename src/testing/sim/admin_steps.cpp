@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "api/status/stop_guard.hpp"
+#include "api/admission/stop_guard.hpp"
 #include "ledger/members.hpp"
 #include "ledger/witnesses.hpp"
 #include "sim/scenario_run.hpp"

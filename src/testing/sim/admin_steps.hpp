@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Tests the guard against changes that stop a network (api/status/stop_guard.hpp).  While some
+// Tests the guard against changes that stop a network (api/admission/stop_guard.hpp).  While some
 // nodes are off, an admin takes and gives roles, revokes wallets and replaces keys.  After each
 // step that the guard allows, the same nodes must go on making blocks final.
 #pragma once

@@ -141,8 +141,8 @@ TEST_F(CellStates, an_old_file_undoes_no_erasure_and_no_correction_after_a_chang
     update(clerk, "M2", R"("deposit":"80")");
     begin_conversion("deposit");
     for (const bool is_finished : {false, true}) {
-        EXPECT_THAT(check_import(exported), testing::ElementsAre("restores_erased", "reverts",
-                                                                 is_finished ? "same" : "saved"));
+        EXPECT_THAT(check_import(exported),
+                    testing::ElementsAre("same", "same", is_finished ? "same" : "saved"));
         EXPECT_THAT(check_import("id,district,tenant,deposit\nM1,north,,7\nM2,north,,8"),
                     testing::ElementsAre("restores_erased", "reverts"));
         if (is_finished) break;
@@ -350,6 +350,8 @@ TEST_F(CellStates, a_condition_on_a_withheld_value_is_refused_or_counted) {
     EXPECT_THAT(get("bob", "private/meters?ne.fee=30.00&key=M3"),
                 testing::Not(HasSubstr("undecided_erased")));
     EXPECT_THAT(get("alice", "tables/meters?gt.twice=50&format=csv"),
+                testing::AllOf(HasSubstr("\nM3,"), testing::Not(HasSubstr("\nM2,"))));
+    EXPECT_THAT(get("alice", "tables/meters?gt.twice=50&format=csv&with_undecided=true"),
                 testing::ContainsRegex("\nM2,.*#erased,#erased.*\nM3,"));
     client::RecordReader reader{clerk.node, client::request_collection(clerk.node, "meters")};
     reader.read({.view = "Dear"}, [](const client::ListedRecord&) {});

@@ -216,10 +216,11 @@ TEST_F(InboxOffice, knows_the_transaction_that_replaces_a_lost_one) {
     const auto number = add("hints", R"({"text":"good"})");
     const auto lost = ledger::parse_tx(sign_hint("alice", open("alice", number))).value();
     const auto& alice = node.user("alice");
-    client::submit_in_place_of(lost, alice.key, alice.node, {});
+    client::submit_in_place_of(lost, alice.key, alice.node, {}, {});
     node.clock().sleep_for(std::chrono::minutes{1});
     EXPECT_TRUE(find("alice").empty());
-    EXPECT_THROW(client::submit_in_place_of(lost, alice.key, alice.node, {}), client::RefusedError);
+    EXPECT_THROW(client::submit_in_place_of(lost, alice.key, alice.node, {}, {}),
+                 client::RefusedError);
     EXPECT_EQ(count_hints(), 1);
 }
 

@@ -22,9 +22,9 @@ using base::Json;
 
 namespace {
 
-Json submit_until_final(const User& user, Json::Array actions) {
-    const auto id =
-        client::text_of(client::submit_transaction(user.key, user.node, std::move(actions)), "id");
+Json submit_until_final(const User& user, Json::Array actions, const std::string& force = {}) {
+    const auto id = client::text_of(
+        client::submit_transaction(user.key, user.node, std::move(actions), {force}), "id");
     constexpr auto kSeconds = client::kBlockWaitSeconds;
     return client::wait_until_final(user.node, client::wait_for_block(user.node, id, kSeconds),
                                     kSeconds);
@@ -34,20 +34,22 @@ Json submit_until_final(const User& user, Json::Array actions) {
 
 std::string User::wallet() const { return base::text(key.key().id()); }
 
-Json User::submit(std::string_view actions) const {
+Json User::submit(std::string_view actions, const std::string& force) const {
     const auto list = base::parse_json(actions).value_or(Json{});
     if (list.array() == nullptr) throw client::UsageError{"The actions must be a list in JSON."};
-    return submit_until_final(*this, *list.array());
+    return submit_until_final(*this, *list.array(), force);
 }
 
 std::vector<tables::ImportRow> User::import_table(const std::string& collection,
                                                   std::string_view file,
                                                   tables::ImportJournal journal,
-                                                  const tables::ImportChoices& choices) const {
+                                                  const tables::ImportChoices& choices,
+                                                  tables::ImportSettings settings) const {
     const auto fields = tables::request_import_fields(node, collection);
     const tables::ImportFile table{file, fields, choices, node.clock()};
-    tables::Import task{
-        node, {.action = fields.action(), .prints_warning = false}, table, std::move(journal)};
+    settings.action = fields.action();
+    settings.prints_warning = false;
+    tables::Import task{node, std::move(settings), table, std::move(journal)};
     task.check(key, {});
     task.send(key, {});
     auto rows = task.rows();
@@ -65,7 +67,7 @@ std::string User::export_table(const std::string& collection,
     return table.to_sheet(table.choose_columns(columns)).write_csv(',', csv::Formulas::escaped);
 }
 
-void User::register_source(const std::string& text) const {
+void User::register_source(const std::string& text, const std::string& force) const {
     constexpr const char* kFile = "register.jot";
     auto compiled = lang::compile(text, client::request_generation(node));
     if (!compiled)
@@ -79,13 +81,14 @@ void User::register_source(const std::string& text) const {
     if (node.get("/v1/wallets/" + wallet()).find("organisation") == nullptr)
         actions.push_back(
             client::give_roles_action(wallet(), client::find_reader_roles(source.contract.file)));
-    submit_until_final(*this, std::move(actions));
+    submit_until_final(*this, std::move(actions), force);
 }
 
-void User::change_register(const std::string& contract,
-                           const std::vector<design::Edit>& edits) const {
+void User::change_register(const std::string& contract, const std::vector<design::Edit>& edits,
+                           const std::string& force) const {
     register_source(design::edit_source(
-        client::text_of(node.get("/v1/contracts/" + contract), "source"), edits));
+                        client::text_of(node.get("/v1/contracts/" + contract), "source"), edits),
+                    force);
 }
 
 statement_files::MadeStatement User::make_statement(statement_files::Order order,

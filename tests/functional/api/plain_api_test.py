@@ -113,7 +113,7 @@ def test_the_register_describes_itself(shop: Program) -> None:
     assert {"members", "payments"} <= {table["name"] for table in shop.send("GET", "tables").body["tables"]}
     schemas = shop.send("GET", "tables/openapi.json").body["components"]["schemas"]
     record = shop.send("GET", "tables/members?limit=1").body["records"][0]
-    assert schemas["MembersRecord"]["properties"].keys() == {*record, "_missing"}
+    assert schemas["MembersRecord"]["properties"].keys() == {*record, "_missing", "_unsigned"}
     assert set(schemas["MembersCreate"]["required"]) == MEMBER.keys()
 
 

@@ -4,10 +4,9 @@ and skip changes.  Wrong input and damaged files get an explanation, and a backu
 import json
 import re
 import signal
-import subprocess
 import threading
 
-from harness import ENV, FOLDER, JOTCHAIN, Node, course, create_network, jotchain, wait_for
+from harness import FOLDER, Node, course, create_network, jotchain, wait_for
 from receivers import Receiver
 
 node, = create_network("failures", 1, "--interval", 1)
@@ -61,11 +60,8 @@ for arguments, code, words in [
         (("add", "x", good.url, "--after", "0-0123456789abcdef"), 1, "another network"),
         (("remove", "../good"), 1, "no webhook"), (("test", "x"), 1, "no webhook"), (("replay", "x"), 1, "no webhook")]:
     assert words in webhook(*arguments, code=code), arguments
-typo = subprocess.run([JOTCHAIN, "webhook", "add", "typo", elsewhere.url, "--collection", "corses", "--action", "add",
-                       "--action", "staff.add", "--home", node.home],
-                      env=ENV, capture_output=True, text=True, check=True)
-assert re.findall(r"no \w+ called (\S+)", typo.stderr) == ["add", "corses"], typo.stderr
-webhook("remove", "typo")
+assert "no collection called corses" in webhook("add", "typo", elsewhere.url, "--collection", "corses", code=1)
+assert "no action called add" in webhook("add", "typo", elsewhere.url, "--action", "staff.add,add", code=1)
 
 # A change that fails holds back the later ones of its webhook, and of no other.
 bad.answer_with(500, body=b"\x1b[31m hostile text")

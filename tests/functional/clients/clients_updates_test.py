@@ -108,7 +108,7 @@ def test_a_partial_update_keeps_the_other_values(client: Client) -> None:
     shown = client.record("members", WITH_FILE, private=True, current=True)
     assert (shown["fee"], shown["city"], shown["notes"]) == ("4.50", "Husum", "12")
     client.update("members", WITH_FILE, shown | {"notes": None}, reason="Done")
-    assert list_changed(client, before | {"notes": []}) == {"fee", "city"}
+    assert list_changed(client, before | {"notes": None}) == {"fee", "city"}
     with pytest.raises(RefusedError, match="changed"):
         client.update("members", WITH_FILE, shown, reason="Too late")
 
@@ -135,6 +135,30 @@ def test_public_members_stay_unless_they_are_emptied(client: Client, tmp_path: p
                                                    "count": 1, "revision": 2}
 
 
+def test_submit_keeps_the_public_members_that_it_does_not_name(register: Node, client: Client) -> None:
+    tool = {"shelf": 3, "name": "Axe"}
+    client.submit_and_follow({"action": "create_tool", "record": tool | {"place": "Shed", "maker": "Kern", "prices": []}})
+    client.submit_and_follow({"action": "update_tool", "record": tool | {"count": 2}, "revision": 1},
+                             {"action": "update_tool", "record": tool | {"place": None}, "revision": 2})
+    register.cli("submit", json.dumps({"action": "update_tool", "record": tool | {"prices": ["1.00"]}, "revision": 3}))
+    assert client.record("tools", '[3,"Axe"]') == tool | {"maker": "Kern", "prices": ["1.00"], "count": 2, "revision": 4}
+
+
+def test_an_erased_value_is_none(client: Client) -> None:
+    rows = client.list("members", key=[ERASED])["records"]
+    for record in client.record("members", ERASED), rows[0]["value"], next(client.history("members", ERASED))["value"]:
+        assert record["name"] is None
+    assert client.record("members", ERASED, raw=True)["name"] == []
+
+
+def test_a_search_uses_private_values_and_a_filter_needs_a_value(client: Client) -> None:
+    name = client.record("members", "M029", private=True)["name"]
+    assert "M029" in [row["key"] for row in client.records("members", q=name)]
+    for options in {"where": {"id": None}}, {"where": {"id": {"ge": None}}}, {"ne.id": None}:
+        with pytest.raises(InputError, match="has no value"):
+            client.list("members", **options)
+
+
 def test_records_are_written_back_as_they_were_read(client: Client) -> None:
     ways = {"M021": {}, "M022": {"private": True}, "M023": {"private": True, "current": True},
             ERASED: {"private": True}}
@@ -159,7 +183,7 @@ def test_a_change_that_cannot_be_saved_is_named(client: Client) -> None:
 
 
 def list_filled(client: Client, key: str) -> set[str]:
-    return {name for name, value in client.record("rooms", key).items() if value != []} - {"id", "revision"}
+    return {name for name, value in client.record("rooms", key).items() if value is not None} - {"id", "revision"}
 
 
 @pytest.mark.usefixtures("rooms")

@@ -68,7 +68,7 @@ def deliver(transactions: list[str]) -> Answer:
 
 def test_few_requests_are_enough() -> None:
     payments = Payments("plain", deliver)
-    payments.expect("--final", new=ROWS)
+    payments.expect(new=ROWS)
     assert payments.paid() == TOTAL and all(row["block"] for row in payments.results())
     assert (payments.count_requests(BATCHES), payments.count_requests("/v1/tokens")) == (1, 0)
     # It waits only for the last transaction, and for one in the block of that.
@@ -162,7 +162,7 @@ def test_proxy_refuses_batches_and_large_dry_runs() -> None:
         return (413, b"{}") if path.startswith(BATCHES) else forward()
     payments = Payments("limited", deliver)
     payments.relay.intercept = refuse_large_requests
-    payments.expect("--final", new=ROWS)
+    payments.expect(new=ROWS)
     payments.expect(unchanged=ROWS)
     assert payments.paid() == TOTAL and payments.count_requests(BATCHES) == 1
 

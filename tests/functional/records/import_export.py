@@ -19,7 +19,7 @@ blocks = dict(re.findall(r"^```(\w+)\n(.*?)\n```$", (TESTS.parent / "docs/IMPORT
 students = Sheet(node.home, "students", "register_student").write(blocks["csv"])
 assert "nothing was saved" in students.run(answer="n\n", code=1).stderr and not students.result.exists()
 preview, _, question = blocks["text"].rpartition("\n")
-output = students.run("--final", answer="y\n", code=1)
+output = students.run(answer="y\n", code=1)
 assert preview in output.stdout and question in output.stderr and "final after" in output.stdout, output
 receipt = students.results(";")[1]
 transaction = node.get(f"/v1/transactions/{receipt['transaction']}")

@@ -15,7 +15,8 @@ rows = [{"id": f"R{row}", "name": "Ann", "born": "", "department": "CS", case["f
 cells = Sheet(node.home, "cells", "register_student")
 cells.write("id,name,Date of birth,department", *(",".join(f'"{cell}"' for cell in row.values()) for row in rows))
 faulty = sum("fault" in case for case in cases.values())
-faults = cells.expect(new=len(cases) - faulty, faulty=faulty)
+assert "--force=" in cells.run("--dry-run", code=1).stdout
+faults = cells.expect("--force", new=len(cases) - faulty, faulty=faulty)
 saved = {row["id"]: row for row in json.loads(node.cli("export", "students", "--json"))["rows"]}
 for row, case in cases.items():
     assert saved.get(f"R{row}", {}).get(case["field"]) == case.get("value"), case
@@ -31,8 +32,8 @@ HEADER = "id,name,department"
 old = Sheet(node.home, "old", "register_student").write(HEADER, "S1,Ann,CS", "S2,Bob,CS", "S3,Cy,CS")
 old.expect(new=3)
 newer = Sheet(node.home, "newer", "register_student").write(HEADER, "S2,Robert,CS", "S3,Cy,Art", "s1,Di,CS")
-preview = newer.run("--yes").stdout
-for text in 'name: "Bob" becomes "Robert"', 'department: "CS" becomes "Art"', "students/s1 differs from students/S1":
+preview = newer.run("--yes", "--force=look_alike").stdout
+for text in 'name: "Bob" becomes "Robert"', 'department: "CS" becomes "Art"', '"s1" looks like "S1"':
     assert text in preview, preview
 assert "Bob" not in newer.result.read_text()
 node.cli("submit", "erase_student", "student=S1")

@@ -45,9 +45,10 @@ assert "also in row 4" in faults[7], faults
 assert [read("instruments", "I101")[name] for name in ("location", "customer", "revision")] == [
     "Hall 2", "Example Pharma", "2"]
 assert read("instruments", "N1")["location"] == "unknown"
-assert "would undo a correction" in instruments.write(old_export).expect(unchanged=11, faulty=1)[2]
+instruments.write(old_export).expect(unchanged=12)
 edited_export = old_export.replace("AS-20417", "AS-20418")  # its location is still the old one
-assert "would undo a correction" in instruments.write(edited_export).expect(unchanged=11, faulty=1)[2]
+instruments.write(edited_export).expect(unchanged=11, corrected=1)
+assert [read("instruments", "I101")[name] for name in ("serial", "location")] == ["AS-20418", "Hall 2"]
 # A colleague has moved I101 since the export, so another location is a conflict.
 moved = "\n".join(line.replace(parse(old_export)[0]["location"], "Roof") if line.startswith("I101,") else line
                   for line in old_export.splitlines())
@@ -59,8 +60,7 @@ assert [row["id"] for row in parse(jotchain("export", "instruments", "--where", 
 
 # A fresh export whose private cell was emptied, and then one whose record was deleted.
 fresh = jotchain("export", "instruments", "--where", "id=N1", "--home", HOME)
-instruments.write(fresh.replace("New Ltd", "")).expect(unchanged=1)
-assert "an empty cell keeps its value" in instruments.warnings[2]
+assert "customer" in instruments.write(fresh.replace("New Ltd", "")).expect(faulty=1)[2]
 instruments.write(fresh.replace("N1", "N7").replace(",1,", ",7,", 1)).expect(new=1)
 exported = jotchain("export", "instruments", "--where", "id=N7", "--home", HOME)
 submit("delete_instrument", "id=N7")

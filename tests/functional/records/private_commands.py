@@ -48,8 +48,7 @@ for mistake, message in [(action.replace("register_", "regster_"), "Unknown acti
     output = founder.cli("submit", mistake, *recorded, code=1)
     assert message in output and "Byron" not in output and not posted, (output, posted)
 assert "private values: only on this node" in run(founder.home, "submit", action, "--no-wait", *recorded).stderr
-lookup, sent = posted
-assert json.loads(lookup) == {"texts": ["S001"]}, "the search for similar keys gets only the id"
+sent, = posted
 token, _, _ = sent.decode().split("~")
 assert "Ada Byron" not in json.dumps(claims_of(token))
 wait_until_idle([founder])

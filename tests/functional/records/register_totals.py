@@ -8,7 +8,8 @@ import subprocess
 import openpyxl
 from cases import run_tests
 from harness import CLIENTS, FOLDER, JOTCHAIN, Node, fetch
-from libraries import run
+from jotchain import IncompleteError
+from libraries import fails, run
 from wallets import Key, client_of
 
 SOURCE = """contract club version %d;
@@ -76,7 +77,10 @@ create("fee", [{"no": no, "member": member, "state": state, "amount": amount, "d
 
 
 def test_private_amounts_count_only_for_readers() -> None:
-    public = client.totals("fees", of=["amount", "gift"], where={"due": {"ge": datetime.date(2027, 1, 1)}})
+    assert client.totals("fees", of="gift")["members"]["gift"]["sum"] == "3.50"
+    fails(IncompleteError, client.totals, "fees", of="gift", private=False)
+    public = client.totals("fees", of=["amount", "gift"], private=False, partial=True,
+                           where={"due": {"ge": datetime.date(2027, 1, 1)}})
     assert public["count"] == 3 and public["members"] == {
         "amount": {"count": 3, "lacking": 0, "sum": "30.45", "mean": "10.15", "min": "-0.10", "max": "20.55"},
         "gift": {"count": 0, "lacking": 2, "sum": "0.00"}}, public

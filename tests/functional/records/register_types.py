@@ -63,7 +63,7 @@ def test_rows_without_numbers_count_by_occurrence_and_need_a_confirmation() -> N
     copy = Sheet(node.home, "copy", "weighings").write("no;tons", "W-0004;6", ";5", "W-0099;1")
     faults = copy.expect(unchanged=1, faulty=2)
     assert "--add-unnumbered" in faults[3] and "cannot have this number" in faults[4]
-    copy.expect("--add-unnumbered", unchanged=1, new=1, faulty=1)
+    copy.expect("--add-unnumbered", "--force=equal_record", unchanged=1, new=1, faulty=1)
     assert '{"key":"W-0006"}' in node.cli("submit", "create_weighing", "tons=9")
 
 

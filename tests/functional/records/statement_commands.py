@@ -93,7 +93,7 @@ EARLY = make("early.zip")
 submit("update_tool", "id=T2", "holder=Carl", "reason=Bob has left")
 AT = end_second()
 submit("update_tool", "id=T1", "price=9.99", "reason=late reason")
-submit("erase_tool", "id=T2", 'erased=["note"]')
+submit("erase_tool", "id=T2", 'erased=["note"]', "--force=erases_reasons")
 PERIOD = ("--from", FROM, "--at", AT)
 
 

@@ -46,11 +46,13 @@ for born, reason in ("31.01.2004", "written as YYYY-MM-DD"), ("2003-02-29", "a d
     assert "Action 2: student.born" in refusal and reason in refusal and born not in refusal, refusal
 assert "student.name must be" in node.cli("submit", json.dumps(student("J1", name="\u00a0")), code=1)
 
-# An id that looks like another one gets a warning, but only within the collections of its function.
-changes, warnings = dry_run(json.dumps([course(key) for key in ("СAL-2", "7", COMPOSED, "new", "NEW", "s1")]))
-assert len(changes) == 6 and warnings.count("warning:") == 4, warnings
-for other in '"CAL-2" in courses', '"007" in courses', f'"{DECOMPOSED}" in courses', '"NEW" in this transaction':
-    assert other in warnings, warnings
+# An id that looks like another one is a doubt, but only within its collection.
+similar = json.dumps([course(key) for key in ("СAL-2", "7", COMPOSED, "new", "NEW", "s1")])
+assert len(dry_run(similar, "--force=look_alike")[0]) == 6
+refusal = node.cli("submit", similar, code=1)
+assert refusal.count(" looks like ") == 4, refusal
+for other in "CAL-2", "007", DECOMPOSED, "NEW":
+    assert f'"{other}"' in refusal, refusal
 
 # A mistyped id can be corrected, although its record is gone when the enrolment moves.
 node.cli("submit", "change_student_id", "student=S1 ", "new_id=S1")

@@ -159,5 +159,7 @@ def check_register(node, facts):
             assert read_workbook(new) == read_in_order_of_numbers(old), name
             continue
         read = read_without_signers if facts["release"] == "62f6275" else pathlib.Path.read_bytes
+        # The releases have written an empty cell for an earlier value that is gone.
+        new.write_bytes(new.read_bytes().replace(b",#erased", b",").replace(b",#expired", b","))
         assert read(old) and read(new) == read(old), name
     assert ERASED_NAME not in node.cli("history", "members", ERASED)

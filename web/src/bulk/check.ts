@@ -3,12 +3,12 @@
 // the node does this itself.
 import {ApiError, ArgumentError, RefusedError, hasStatus} from "jotchain/errors";
 import type {SealedAction} from "jotchain/submit";
-import type {LedgerFunction, Outcome} from "jotchain/types";
+import type {Doubt, LedgerFunction, Outcome} from "jotchain/types";
 import {countFitting} from "../state/batch";
 import {client, walletId} from "../state/session";
 import {type BulkRow, costOfRow, findRowOf, sealRows} from "./rows";
 
-export type Finding = {gas?: number; error?: Error};
+export type Finding = {gas?: number; error?: Error; doubts?: Doubt[]};
 
 /** A dry run charges each action for a token of its own, which has at least 600 further bytes. */
 const EMPTY_TOKEN_GAS = 4800;
@@ -21,9 +21,10 @@ const toError = ({name, message, code, values}: Outcome): Error =>
 
 async function runDry(rows: SealedAction[][]): Promise<Finding[]> {
   const actions = rows.flat().map(({sealed}) => sealed);
+  const disclosures = rows.flat().flatMap((one) => one.disclosures);
   try {
     const {results}: {results: Outcome[]} = await client.request("/v1/dry-run", {
-      body: {wallet: walletId.value, each: true, actions},
+      body: {wallet: walletId.value, each: true, actions, disclosures},
     });
     return rows.map((sealed) => {
       const outcomes = results.splice(0, sealed.length);
@@ -32,6 +33,7 @@ async function runDry(rows: SealedAction[][]): Promise<Finding[]> {
         gas:
           outcomes.reduce((sum, {gas}) => sum + gas - EMPTY_TOKEN_GAS, 0) - costOfRow(sealed).gas,
         error: refused && toError(refused),
+        doubts: outcomes.flatMap(({doubts = []}) => doubts),
       };
     });
   } catch (error) {

@@ -7,8 +7,14 @@ import {type Cost, costOf, sumCosts} from "../state/batch";
 import {acceptsReaders} from "../state/readers";
 import {client, walletId} from "../state/session";
 
-/** Its actions stay in one transaction.  `gas` is that of their dry run, without the token. */
-export type BulkRow = {actions: Action[]; gas?: number};
+/** Its actions stay in one transaction. */
+export type BulkRow = {
+  actions: Action[];
+  /** That of their dry run, without the token. */
+  gas?: number;
+  /** The codes of the doubts that the user has answered. */
+  force?: string[];
+};
 
 /** Returns the row that has the action with this index, among the actions of all rows. */
 export const findRowOf = <Row extends BulkRow>(rows: Row[], action: number): Row =>

@@ -12,7 +12,7 @@ import {sleep} from "jotchain/time";
 import type {Accepted, Failure, LedgerFunction} from "jotchain/types";
 import {ACTIONS_MAX, countFitting} from "../state/batch";
 import {awaitTransaction} from "../state/changes";
-import {isOutOfGas} from "../state/errors";
+import {describeDoubt, isOutOfGas} from "../state/errors";
 import {network} from "../state/network";
 import {settleChange} from "../state/open_questions";
 import {client} from "../state/session";
@@ -58,6 +58,13 @@ type Settings<Row> = {
 
 export const hasCode = (error: unknown, code: string) =>
   error instanceof ApiError && error.code === code;
+
+/** A doubt that the check has not found counts as the failure of its row. */
+function findFailure(error: unknown): Partial<Failure> | undefined {
+  if (error instanceof RefusedError) return error.failure;
+  const doubt = error instanceof ApiError ? error.doubts.at(0) : undefined;
+  return doubt && {action: doubt.action, message: describeDoubt(doubt)};
+}
 
 /** Repeats `attempt` until it has a result, even while the node does not answer. */
 export async function poll<T>(signal: AbortSignal, attempt: () => Promise<T | undefined>) {
@@ -183,7 +190,8 @@ export class Sender<Row extends BulkRow> {
       groups.push(rest.splice(0, this.#pack(rest.slice(0, ACTIONS_MAX)).length));
     const seq = this.settings.seq + this.#signed.length;
     const sealed = groups.map((rows) => rows.flatMap((row) => this.#sealed.get(row)!));
-    const signed = (await sign(sealed, seq)).map((one, index) => ({...one, rows: groups[index]}));
+    const signed = (await sign(sealed, seq)).map((one, index) => ({...one, rows: groups[index],
+      force: [...new Set(groups[index].flatMap(({force = []}) => force))]}));
     await this.settings.onSigned?.(signed);
     for (const row of this.queue.splice(0, groups.flat().length)) this.#sealed.delete(row);
     this.#signed.push(...signed);
@@ -217,13 +225,13 @@ export class Sender<Row extends BulkRow> {
       this.#batchSize = Math.min(2 * this.#batchSize, BATCH_SIZE);
     } else if (hasCode(sending.reason, "seq_gap")) {
       return sendPendingFirst();
-    } else if (sending.reason instanceof RefusedError) {
+    } else {
+      const failure = findFailure(sending.reason);
+      if (!failure) throw sending.reason;
       const {rows} = this.#signed[0];
       this.#takeBackSigned();
-      this.queue.splice(0, rows.length, ...this.#removeRefused(rows, sending.reason.failure));
+      this.queue.splice(0, rows.length, ...this.#removeRefused(rows, failure));
       this.#batchSize = 1;  // The next rows may fail too.
-    } else {
-      throw sending.reason;
     }
     this.settings.onProgress?.();
     return true;

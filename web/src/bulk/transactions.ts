@@ -12,14 +12,14 @@ import {requireTokenSigner} from "../state/signer";
 const BATCH_BYTES_MAX = 524_288;
 export const APPLIED_IDS_MAX = 64;
 
-export type Signed = SignedTransaction & {disclosures: string[]};
+export type Signed = SignedTransaction & {disclosures: string[]; force?: string[]};
 export type Applied = AppliedTransactions["transactions"][number];
 
 /** Returns the wallet's next number, unless it has pending transactions.  Dry runs ignore those. */
 export async function readSeqUnlessPending(): Promise<number | undefined> {
   const wallet = walletId.value;
   if (!wallet) throw new SignedOutError();
-  const next = ((await client.record<{seq: number}>("seqs", wallet))?.seq ?? 0) + 1;
+  const next = ((await client.record<{seq: number}>("seqs", wallet, {raw: true}))?.seq ?? 0) + 1;
   return (await client.member(wallet)).next_seq === next ? next : undefined;
 }
 
@@ -35,7 +35,7 @@ export async function sign(groups: SealedAction[][], seq: number): Promise<Signe
 }
 
 const resend = (signed: Signed): Promise<Accepted> =>
-  sendTransaction(client, signed, signed.disclosures);
+  sendTransaction(client, signed, signed.disclosures, signed.force);
 
 export class BatchSender {
   /** These go alone, because the answer to their batch was lost or does not accept them. */
@@ -71,8 +71,9 @@ export class BatchSender {
     const transactions = all
       .map(({token, disclosures}) => joinSdJwt(token, disclosures))
       .filter((text) => (bytes += text.length + 3) <= BATCH_BYTES_MAX);
+    const force = [...new Set(all.flatMap((one) => one.force ?? []))].join() || undefined;
     const {accepted, refusal}: {accepted: Accepted[]; refusal?: {code: string}} = await client
-      .request("/v1/batches", {body: {transactions}})
+      .request("/v1/batches", {body: {transactions}, query: {force}})
       .catch(() => ({accepted: []}));
     // After `seq_used`, an earlier copy of the batch may have brought the others too.
     const end = refusal && refusal.code !== "seq_used" ? accepted.length + 1 : transactions.length;

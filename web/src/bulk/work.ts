@@ -5,12 +5,14 @@
 // A dry run sees only its own rows and the blocks.  So the rows that it refuses are checked again
 // when the others are saved, until none passes.
 import {toBytes} from "jotchain/encoding";
-import {ArgumentError, RefusedError, SignedOutError} from "jotchain/errors";
+import {ApiError, ArgumentError, RefusedError, SignedOutError} from "jotchain/errors";
 import type {Accepted, LedgerFunction, RecordName} from "jotchain/types";
 import {describeFailure} from "../forms/refusals";
 import {staySignedIn} from "../state/activity";
 import {ACTIONS_MAX, countFitting, measure, sumCosts} from "../state/batch";
 import {type Change, type Description, save, sendInTurn, track} from "../state/changes";
+import {answerDoubts} from "../state/doubts";
+import {describeDoubts} from "../state/errors";
 import {findFunction, network} from "../state/network";
 import {isInTerminal, walletId} from "../state/session";
 import {t} from "../texts";
@@ -61,6 +63,8 @@ async function pack(rows: RecordRow[]): Promise<RecordRow[]> {
 
 export class Work {
   #outcomes = new Map<RecordRow, Outcome>();
+  /** The user has not seen their doubts yet, so they are not checked again. */
+  #doubtful = new Set<RecordRow>();
   #saved = 0;
   #sending = new AbortController();
   #session = new AbortController();
@@ -99,7 +103,10 @@ export class Work {
       await this.#save(this.rows);
       return true;
     } catch (error) {
-      const isAboutRow = error instanceof RefusedError || error instanceof ArgumentError;
+      const isAboutRow =
+        error instanceof RefusedError ||
+        error instanceof ArgumentError ||
+        (error instanceof ApiError && error.doubts.length > 0 && !this.settings.isChain);
       if (!isAboutRow || this.rows.length === 1) throw error;
       return false;
     }
@@ -117,7 +124,7 @@ export class Work {
       await this.#check(open);
       const passed = open.filter((row) => !this.#outcomes.has(row));
       if (passed.length === 0) return;
-      open = open.filter((row) => this.#outcomes.has(row));
+      open = open.filter((row) => this.#outcomes.has(row) && !this.#doubtful.has(row));
       this.#show("saving", this.#saved, this.rows.length);
       await send(passed, seq);
     }
@@ -128,11 +135,16 @@ export class Work {
     for (let done = 0; done < rows.length;) {
       if (this.#saved === 0) this.#show("checking", done, rows.length);
       const next = rows.slice(done, done + ACTIONS_MAX);
-      for (const {gas, error} of await poll(this.#sending.signal, () => checkFirst(next, seen))) {
+      for (const finding of await poll(this.#sending.signal, () => checkFirst(next, seen))) {
+        const {gas, error, doubts = []} = finding;
         const row = rows[done++];
         row.gas = gas;
+        row.force = answerDoubts(row.actions, doubts);
         if (error && !isChain) this.#refuse(row, error);
         else this.#outcomes.delete(row);
+        if (error || doubts.length === 0 || row.force.length > 0) continue;
+        this.#doubtful.add(row);
+        this.#refuse(row, new Error(describeDoubts(doubts)));
       }
     }
   }

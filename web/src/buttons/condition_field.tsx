@@ -17,10 +17,10 @@ import {Button, Note} from "../ui/basics";
 import {showDialog} from "../widgets/dialog";
 import {followCondition, listAllColumns, listTableViews} from "./condition";
 
-/** Throws for a private value that no view of the register could have. */
+/** Throws for a private text that no view of the register could have. */
 async function requirePublishable(table: string, filter: Filter): Promise<void> {
   const column = listFilterable(listAllColumns(table)).find(({name}) => name === filter.member)!;
-  if (!column.isPrivate) return;
+  if (!column.isPrivate || column.kind === "date") return;
   const view = {collection: table, name: crypto.randomUUID(), sort: "", group: "", columns: []};
   const {signal} = new AbortController();
   const source = await requestSource(describeCollection(table).contract, signal);
@@ -64,7 +64,13 @@ export function ConditionField({table, value, onChange}: Props): VNode {
       filters: [...filters.filter((one) => one.member !== member), ...added, ...lost],
     });
   const edit = (first: Column): void =>
-    showDialog(<FilterSheet {...{columns, first, filters}} onApply={(one) => replace(one, one)} />);
+    showDialog(
+      <FilterSheet
+        {...{columns, first, filters}}
+        isForButton
+        onApply={(one) => replace(one, one)}
+      />,
+    );
   return (
     <fieldset>
       <legend>{words.title}</legend>

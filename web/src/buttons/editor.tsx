@@ -23,7 +23,15 @@ import {ConditionField, finishCondition} from "./condition_field";
 import {Exposures, describeExposures} from "./exposures";
 import {useFollowing} from "./following";
 import {readFormulas} from "./formulas";
-import {type Assignment, NO_STEPS, type Steps, parseSteps, withFormulas} from "./steps";
+import {
+  type Assignment,
+  NO_STEPS,
+  PERIODS,
+  type Period,
+  type Steps,
+  parseSteps,
+  withFormulas,
+} from "./steps";
 import {BUTTONS, type SavedButton, readSteps} from "./store";
 
 /** Its formulas are as the user types them. */
@@ -122,6 +130,14 @@ function Form({table, all, base, first}: Props & {base?: SavedButton; first: Dra
           />
         </fieldset>
         <Additions {...{table, faults, add: steps.add}} onChange={(add) => change({add})} />
+        {steps.add.length > 0 && (
+          <SelectField
+            label={words.recent.every}
+            value={steps.every ?? "year"}
+            options={PERIODS.map((period): Option => [period, words.recent.periods[period]])}
+            onChange={(every) => change({every: every as Period})}
+          />
+        )}
         {(findCertificateKind(table) || first.steps.certificate) && (
           <Tick
             label={words.certificate}

@@ -18,19 +18,23 @@ import {scopeOf} from "../registers/scope";
 import {showKey} from "../registers/titles";
 import {ACTIONS_MAX} from "../state/batch";
 import {memberOf} from "../state/descriptions";
-import {checkIdentifiers} from "../state/identifiers";
+import {noteShown} from "../state/doubts";
+import {describeDoubt} from "../state/errors";
+import {listNextIdentifiers} from "../state/identifiers";
 import {listChangeLog} from "../state/records";
 import {walletId} from "../state/session";
 import {t} from "../texts";
+import {formatDay} from "../texts/format";
 import {findTypedKey, isEntered} from "./columns";
 import {applyCondition} from "./condition";
 import {describeExposures} from "./exposures";
 import {computeValues, describeCause, labelColumn} from "./formulas";
 import {readRun} from "./journal";
-import {type LastRow, readLastRows} from "./last_rows";
+import {type LastRow, describeLastRows, readLinkedRows} from "./last_rows";
 import {findChanged} from "./progress";
+import {findRecentRuns} from "./recent_runs";
 import {type Assignment, listAssignments} from "./steps";
-import type {UsableButton} from "./store";
+import {RUNS, type UsableButton} from "./store";
 import {extendTitles} from "./titles";
 
 /** The values by column.  An empty cell is undefined. */
@@ -41,7 +45,8 @@ export type Planned = TitledRecord & {
   added: Cells[];
   derived: DesignRecordValues["derived"];
 };
-export type LeftOut = {key: string; title: string; why: string};
+/** `isRecent` says that the user can include it, although the button has just run for it. */
+export type LeftOut = {key: string; title: string; why: string; isRecent?: boolean};
 export type Plan = {
   planned: Planned[];
   /** An interrupted run has already changed these records. */
@@ -50,15 +55,22 @@ export type Plan = {
   /** The first new key of each table whose series the user must confirm. */
   guessedKeys: string[];
   exposures: string[];
+  /** The user answers them by confirming the plan. */
+  doubts: string[];
   /** For each addition, by the key of the record. */
   lastRows: Map<string, LastRow>[];
   titles: Map<string, string>;
 };
 /** `calls` has the versions of the functions that the user sees, as `findCalls` returns them. */
-export type Job = UsableButton & {keys: string[]; calls: LedgerFunction[]};
+export type Job = UsableButton & {
+  keys: string[];
+  calls: LedgerFunction[];
+  /** The user has included these records, although the button has just run for them. */
+  repeated?: string[];
+};
 
 /** The update is there also without an edit, so that the contract refuses a repetition. */
-export function makeActions({steps, calls}: Job, planned: Planned): Action[] {
+export function makeActions({id, steps, calls}: Job, planned: Planned): Action[] {
   const {key, stored, shown, edits, added} = planned;
   const [update, ...creates] = calls;
   const changed = [...edits].filter(([name, value]) => !isSame(value, memberOf(shown, name)));
@@ -71,7 +83,10 @@ export function makeActions({steps, calls}: Job, planned: Planned): Action[] {
     ),
     ...(isRestricted(creates[at].params) && {[READERS]: []}),
   }));
-  return [makeUpdate(update, stored, new Map(changed), {shown}), ...rows];
+  const notes = creates
+    .slice(rows.length)
+    .map(() => ({action: RUNS.action, button: id, subject_key: key}));
+  return [makeUpdate(update, stored, new Map(changed), {shown}), ...rows, ...notes];
 }
 
 /** Returns why the results cannot be used instead, if one of them is missing. */
@@ -102,7 +117,7 @@ async function prepareKeys({steps, keys}: Job, signal: AbortSignal): Promise<Key
   const tables = await Promise.all(
     [...Map.groupBy(typed, ({table}) => table)].map(async ([table, additions]) => {
       const request = {column: additions[0].column.name, count: keys.length * additions.length};
-      return {additions, series: await checkIdentifiers(table, request, signal)};
+      return {additions, series: await listNextIdentifiers(table, request, signal)};
     }),
   );
   function give(all: Planned[]): void {
@@ -142,6 +157,7 @@ export function readProgress(
 class Planner {
   #leftOut = new Map<string, LeftOut>();
   #exposures: string[] = [];
+  #doubts: string[] = [];
 
   constructor(
     private job: Job,
@@ -157,21 +173,28 @@ class Planner {
     const {open, done} = await this.#sortByJournal(records);
     const due = await this.#applyCondition(open);
     const [computed, newKeys] = await Promise.all([this.#compute(due), prepareKeys(job, signal)]);
-    newKeys.give(computed);
-    const planned = await this.#check(computed);
+    const dueKeys = computed.map(({key}) => key);
+    const linked = await Promise.all(
+      job.steps.add.map((one) => readLinkedRows(one, dueKeys, signal)),
+    );
+    const fresh = this.#skipRecent(computed, await findRecentRuns(job, computed, linked, signal));
+    newKeys.give(fresh);
+    const planned = await this.#check(fresh);
     newKeys.give(planned); // A refused record leaves no gap.
     const existing = new Set(records.map(({key}) => key));
     for (const key of job.keys.filter((one) => !existing.has(one)))
       this.#leaveOut({key, title: showKey(job.table, key)}, t.forms.deletedMeanwhile);
     const leftOut = job.keys.flatMap((key) => this.#leftOut.get(key) ?? []);
-    const keys = planned.map(({key}) => key);
     return {
       planned,
       done,
       leftOut,
       guessedKeys: planned.length > 0 ? newKeys.guessed : [],
       exposures: this.#exposures,
-      lastRows: await Promise.all(job.steps.add.map((one) => readLastRows(one, keys, signal))),
+      doubts: this.#doubts,
+      lastRows: await Promise.all(
+        job.steps.add.map((one, at) => describeLastRows(one, linked[at], signal)),
+      ),
       titles: new Map(records.map(({key, title}) => [key, title])),
     };
   }
@@ -221,6 +244,15 @@ class Planner {
     });
   }
 
+  #skipRecent(all: Planned[], runs: Map<string, number>): Planned[] {
+    return all.filter(({key, title}) => {
+      if (!runs.has(key) || this.job.repeated?.includes(key)) return true;
+      const why = t.buttons.recent.ranOn(formatDay(runs.get(key)!));
+      this.#leftOut.set(key, {key, title, why, isRecent: true});
+      return false;
+    });
+  }
+
   /** Returns the records that pass the dry run. */
   async #check(all: Planned[]): Promise<Planned[]> {
     const rows = all.flatMap((planned) => {
@@ -234,8 +266,10 @@ class Planner {
     while (rows.length > 0) {
       this.signal.throwIfAborted();
       // oxlint-disable-next-line no-await-in-loop -- each dry run says how many rows it has taken
-      for (const {error} of await checkFirst(rows.slice(0, rowsMax), this.job.calls)) {
-        const {planned} = rows.shift()!;
+      for (const {error, doubts = []} of await checkFirst(rows.slice(0, rowsMax), this.job.calls)) {
+        const {planned, actions} = rows.shift()!;
+        noteShown(actions, doubts);
+        this.#doubts.push(...doubts.map((one) => `${planned.title}: ${describeDoubt(one)}`));
         const called = this.job.calls[error instanceof ArgumentError ? error.action : 0];
         if (error) this.#leaveOut(planned, describeFailure(error, scopeOf(called)));
       }

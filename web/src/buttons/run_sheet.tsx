@@ -24,6 +24,7 @@ import {forgetRecords, readRun} from "./journal";
 import type {OnDone} from "./offers";
 import {type Job, type Plan, makePlan} from "./plan";
 import {Changes, Reasons} from "./preview";
+import {RecentChoice} from "./recent_choice";
 import {findCalls} from "./rights";
 import {
   type FurtherSteps,
@@ -57,17 +58,26 @@ function usePlan(job: Job, reason: Reason, attempt: number): Query<FullPlan> {
   return query.isLoading ? {isLoading: true} : query;
 }
 
-function listWarnings({table}: Job, {planned, obstacles, exposures}: FullPlan): string[] {
+function listWarnings({table}: Job, {planned, obstacles, exposures, doubts}: FullPlan): string[] {
   const isSigned = planned.some(({stored}) => listGivenSignOffs(table, stored).length > 0);
   const readers = planned.map(({stored, edits}) => warnOfFormerReaders(table, stored, edits));
   return [
-    ...new Set([...exposures, ...obstacles, isSigned ? t.signs.someAreSigned : "", ...readers]),
+    ...new Set([
+      ...doubts,
+      ...exposures,
+      ...obstacles,
+      isSigned ? t.signs.someAreSigned : "",
+      ...readers,
+    ]),
   ].filter(Boolean);
 }
 
-function Preview({job, plan, reason}: {job: Job; plan: FullPlan; reason: Reason}): VNode {
+type PreviewProps = {job: Job; plan: FullPlan; reason: Reason; onInclude: (keys: string[]) => void};
+
+function Preview({job, plan, reason, onInclude}: PreviewProps): VNode {
   const words = t.buttons;
-  const {planned, done, leftOut, issuer, wording} = plan;
+  const {planned, done, issuer, wording} = plan;
+  const leftOut = plan.leftOut.filter(({isRecent}) => !isRecent);
   return (
     <>
       {done.length > 0 && <Note kind="good" title={words.alreadyDone(done.length)} />}
@@ -75,6 +85,7 @@ function Preview({job, plan, reason}: {job: Job; plan: FullPlan; reason: Reason}
         <Note kind="warn" title={warning} />
       ))}
       <Reasons title={words.leftOut(leftOut.length)} all={leftOut} />
+      <RecentChoice all={plan.leftOut.filter(({isRecent}) => isRecent)} onInclude={onInclude} />
       {planned.length > 0 && (
         <section>
           <h2>{words.willChange(planned.length)}</h2>
@@ -144,7 +155,9 @@ function RunSheet({job, isWider, onDone}: Props): VNode {
   useEffect(() => () => closing.abort(), []);
   const [failures, setFailures] = useState<string[]>([]);
   const [phase, setPhase] = useState<"saving" | "issuing">();
-  const query = usePlan(job, reason, failures.length);
+  const [repeated, setRepeated] = useState<string[]>([]);
+  const onInclude = (keys: string[]): void => setRepeated([...repeated, ...keys]);
+  const query = usePlan({...job, repeated}, reason, failures.length + repeated.length);
   const [agreed, setAgreed] = useState("");
   const guessed = query.data?.guessedKeys.join(", ") ?? "";
 
@@ -217,7 +230,9 @@ function RunSheet({job, isWider, onDone}: Props): VNode {
             {failures.at(-1)}
           </Note>
         )}
-        {!phase && <Loaded query={query}>{(plan) => <Preview {...{job, plan, reason}} />}</Loaded>}
+        {!phase && (
+          <Loaded query={query}>{(plan) => <Preview {...{job, plan, reason, onInclude}} />}</Loaded>
+        )}
         {!phase && guessed && (
           <Tick
             label={words.agreeToKeys(guessed)}

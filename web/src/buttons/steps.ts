@@ -7,13 +7,17 @@ import type {Condition} from "../state/list_views";
 export type Assignment = {column: string; formula: string};
 /** `reference` is the column of `table` that refers to the record of the button. */
 export type Addition = {table: string; reference: string; set: Assignment[]};
+export const PERIODS = ["year", "month", "day"] as const;
+export type Period = (typeof PERIODS)[number];
 export type Steps = {
   set: Assignment[];
   add: Addition[];
   certificate: boolean;
   /** The id of one, or an empty text. */
   wording: string;
-  // A stored button has these two only if it needs them.
+  // A stored button has these only if it needs them.
+  /** How often it may add linked records to one record.  The default is a year. */
+  every?: Period;
   when?: Condition;
   only_added?: true;
 };
@@ -76,6 +80,7 @@ const areSteps = (value: unknown): value is Steps =>
     certificate: (certificate) => typeof certificate === "boolean",
     wording: isText,
     when: optional((when) => hasShape(when, {view: isText, filters: areFilters})),
+    every: optional((every) => PERIODS.includes(every as Period)),
     only_added: optional((only) => only === true),
   });
 

@@ -14,6 +14,9 @@ export const BUTTONS: OfficeTemplate<"steps"> = {
   words: () => t.buttons.template,
 };
 
+/** Version 1 of the template lacks them. */
+export const RUNS = {collection: "button_runs", action: "note_button_run"};
+
 export type SavedButton = OfficeRecord & {steps: string};
 /** The columns of its steps have their present names. */
 export type UsableButton = {id: string; name: string; table: string; steps: Steps};

@@ -38,10 +38,18 @@ const texts: ButtonTexts = {
         "Die Bedingung dieser Schaltfläche verwendet eine Ansicht oder Spalte, die entfernt wurde oder für Sie verborgen ist. Sie läuft erst wieder, wenn die Bedingung bearbeitet ist.",
       dropLost: "Diesen Filter entfernen",
       isPrivate: (label) =>
-        `Die Bedingung ist nicht privat, daher darf sie keinen privaten Wert von ${label} nennen. Sie kann prüfen, ob eine private Spalte leer ist oder welche Auswahl sie hat.`,
+        `Die Bedingung ist nicht privat und darf deshalb keinen privaten Text aus ${label} nennen. Entfernen Sie diesen Filter.`,
       unmet: "Er erfüllt die Bedingung der Schaltfläche nicht.",
       undecided:
         "Ob er die Bedingung erfüllt, ist unbekannt, weil ein Wert verborgen ist oder fehlt.",
+    },
+    recent: {
+      every: "Wie oft sie zu einem Eintrag etwas anlegen darf",
+      periods: {year: "Etwa einmal im Jahr", month: "Etwa einmal im Monat", day: "Einmal am Tag"},
+      title: (count) => `Ausgelassen, weil sie ihre Zeilen schon haben: ${records(count)}`,
+      ranOn: (day) => `Er hat eine Zeile dieser Schaltfläche vom ${day}.`,
+      tickAll: "Alle markieren",
+      include: "Die markierten Einträge einbeziehen",
     },
     onlyAdded: "Der Brief nennt nur die Zeilen, die dieser Durchlauf hinzufügt",
     newest: "Bisher zuletzt:",

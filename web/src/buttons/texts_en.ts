@@ -36,10 +36,19 @@ const texts = {
         "The condition of this button uses a view or a column that was removed, or that is hidden from you. It does not run until its condition is edited.",
       dropLost: "Remove that filter",
       isPrivate: (label: string): string =>
-        `The condition is not private, so it cannot name a private value of ${label}. It can test whether a private column is empty, or which choice it has.`,
+        `The condition is not private, so it cannot name a private text of ${label}. Remove that filter.`,
       unmet: "It does not meet the condition of the button.",
       undecided:
         "It is not known whether it meets the condition, because a value is hidden or missing.",
+    },
+    recent: {
+      every: "How often it may add to one record",
+      periods: {year: "About once a year", month: "About once a month", day: "Once a day"},
+      title: (count: number): string =>
+        `Left out, because they have their rows already: ${records(count)}`,
+      ranOn: (day: string): string => `It has a row of this button from ${day}.`,
+      tickAll: "Tick all",
+      include: "Include the ticked records",
     },
     onlyAdded: "The letter lists only the rows that this run adds",
     newest: "Newest so far:",

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Signs what `jotchain contract register` signs: the uploads, and then one change.
 import {nowSeconds} from "jotchain/time";
-import type {Action} from "jotchain/types";
+import type {Accepted, Action} from "jotchain/types";
 import {staySignedIn} from "../state/activity";
 import {costOf, countFitting} from "../state/batch";
 import {save} from "../state/changes";
@@ -17,14 +17,17 @@ const PENDING_UPLOADS_MAX = 64;
 async function uploadParts(actions: Action[]): Promise<void> {
   const costs = actions.map((sealed) => costOf({sealed, disclosures: []}, UPLOAD_GAS));
   let sent: Promise<unknown>[] = [];
+  let last: Promise<Accepted> | undefined;
   for (let at = 0, count = 0; at < actions.length; at += count) {
     count = countFitting(costs.slice(at), network.value.params.tx_gas_max) || 1;
-    sent.push(client.submit(actions.slice(at, at + count)));
+    sent.push((last = client.submit(actions.slice(at, at + count))));
     if (sent.length < PENDING_UPLOADS_MAX) continue;
     await Promise.all(sent);
     sent = [];
   }
   await Promise.all(sent);
+  // The node finds its doubts about a version only when a block has all parts.
+  if (last) await client.follow((await last).id, {until: "block"});
 }
 
 async function signAndSave(draft: Draft, grants: Action[], title: string): Promise<string> {

@@ -33,7 +33,13 @@ async function readCount(vote: Row<unknown>, signal: AbortSignal): Promise<Named
   const where = selectBy(BALLOTS, {vote: vote.key});
   const [options, {groups = []}] = await Promise.all([
     listPublicRows("options", {vote: vote.key}, signal),
-    client.totals(BALLOTS, {where, group: columnOf(BALLOTS, "choice"), private: true, signal}),
+    client.totals(BALLOTS, {
+      where,
+      group: columnOf(BALLOTS, "choice"),
+      private: true,
+      partial: true,
+      signal,
+    }),
   ]);
   const positionOf = (option: Row<unknown>): number =>
     Number(readCell("options", option, "position"));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Forms that call a function of a contract.
 import {type Signal, signal} from "@preact/signals";
-import {ArgumentError, FunctionChangedError, RefusedError} from "jotchain";
+import {ApiError, ArgumentError, FunctionChangedError, RefusedError} from "jotchain";
 import type {RegisterType} from "jotchain/api";
 import {listCreatedKeys} from "jotchain/outcome";
 import {READERS, isRestricted} from "jotchain/schema";
@@ -31,9 +31,9 @@ import {Fields, type FieldsOptions} from "./fields";
 import {warnOfLeftOut} from "./left_out";
 import {ReaderFields, findObstacle, listNamedReaders} from "./readers";
 import {REASON, Reason, ReasonField, withRequiredReason} from "./reason";
-import {describeRefusal, locateRefusal} from "./refusals";
+import {describeRefusal, locateDoubts, locateRefusal} from "./refusals";
 import {ColumnError, warnOfFormerReaders, withoutRevision} from "./revisions";
-import {compareWithStoredKeys, warnOfDoubts, warnOfLookAlikes} from "./typed_keys";
+import {compareWithStoredKeys} from "./typed_keys";
 import {resolveNames} from "./typed_names";
 
 /** Only the receipt has a running number.  The record must be the last new one of its change. */
@@ -131,14 +131,11 @@ export class Call {
     if (obstacle) throw new Error(obstacle);
     await unlessOffline(() => resolveNames(this.draft));
     if (!await this.#sendFiles()) return false;
-    const matches = await compareWithStoredKeys(this.draft);
+    await compareWithStoredKeys(this.draft);
     // A new version could publish a value that the form has marked as private.
     if (findNextVersion(this.called)) return this.submit(send);
     try {
-      const {verb, name} = this.draft.scope;
-      const used = verb ? [name] : this.called.collections;
-      return this.#validate() && !warnOfLookAlikes(this.draft, matches, used) &&
-        !await warnOfDoubts(this.draft) && await send(this.action);
+      return this.#validate() && await send(this.action);
     } catch (error) {
       if (error instanceof FunctionChangedError) await awaitNextVersion(this.called);
       if (error instanceof FunctionChangedError && findNextVersion(this.called))
@@ -191,6 +188,7 @@ export class Call {
 
   #locate(error: unknown): [Draft, string] | undefined {
     if (error instanceof RefusedError) return locateRefusal(this.draft, error.failure);
+    if (error instanceof ApiError) return locateDoubts(this.draft, error);
     if (error instanceof ColumnError) {
       const named = this.draft.find(["record", error.member]);
       return named && [named, error.message];

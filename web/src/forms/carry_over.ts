@@ -56,7 +56,7 @@ function moveEntry(from: Draft, to: Draft): boolean {
   const choice = to.choices?.find((one) => String(one) === entry);
   if (to.choices && entry && choice === undefined) return false;
   to.text.value = choice === undefined ? entry : JSON.stringify(choice);
-  [to.storedKey, to.warnedOf] = [from.storedKey, from.warnedOf];
+  to.storedKey = from.storedKey;
   return to.kind !== "object";
 }
 

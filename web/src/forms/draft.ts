@@ -50,8 +50,6 @@ export class Draft {
   collection?: string;
   /** A text that keeps its form, because it is the key of a record. */
   storedKey?: string;
-  /** The ID of which the user knows that it looks like another one. */
-  warnedOf?: string;
 
   /** The text of a field, or the JSON of a choice. */
   readonly text = signal("");

@@ -4,6 +4,7 @@ import type {RegisterType} from "jotchain/api";
 import {READERS, isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction} from "jotchain/types";
 import type {VNode} from "preact";
+import {useState} from "preact/hooks";
 import {describePermanence} from "../registers/audience";
 import {changesWithReason} from "../registers/rights";
 import {scopeOf} from "../registers/scope";
@@ -12,6 +13,7 @@ import {describeCollection} from "../state/descriptions";
 import {listReadRules} from "../state/rights";
 import {t} from "../texts";
 import "../texts/en/register";
+import {Field} from "../ui/field";
 import {Draft} from "./draft";
 import {Part} from "./fields";
 
@@ -62,6 +64,8 @@ export class Reason {
   readonly draft?: Draft;
   /** No reading rule opens a private reason. */
   readonly isClosed: boolean;
+  /** The public reason of an erasure is chosen from a list, because a text could name the person. */
+  readonly hasGrounds: boolean;
   #names: string[];
 
   constructor(all: LedgerFunction[]) {
@@ -69,6 +73,7 @@ export class Reason {
     const shown = taking.find((one) => !findReason(one)!.private) ?? taking.at(0);
     this.#names = taking.map(({name}) => name);
     this.isClosed = taking.some((one) => listReadRules(scopeOf(one).name).length > 0);
+    this.hasGrounds = !!shown && scopeOf(shown).verb === "erase" && !findReason(shown)!.private;
     if (!shown) return;
     // A record can have a member `reason` too, so the field of a correction has a longer label.
     const label = scopeOf(shown).verb === "update" ? t.register.reasonForChange : undefined;
@@ -95,19 +100,63 @@ export class Reason {
   }
 }
 
-export const ReasonField = ({reason: {draft, isClosed}}: {reason: Reason}): VNode | null =>
+const ReasonText = ({draft, isClosed}: {draft: Draft; isClosed: boolean}): VNode => (
+  <Part
+    draft={draft}
+    label={draft.label}
+    advice={
+      draft.isPrivate
+        ? isClosed
+          ? t.allowed.closedReason
+          : ""
+        : `${describePermanence()} ${t.register.publicReason}`
+    }
+  />
+);
+
+const OTHER_GROUND = "other";
+
+function Grounds({draft}: {draft: Draft}): VNode {
+  const {grounds, otherGround, ground: label} = t.register;
+  const [isOther, setOther] = useState(!["", ...grounds].includes(draft.text.value));
+  function choose(value: string): void {
+    setOther(value === OTHER_GROUND);
+    draft.text.value = value === OTHER_GROUND ? "" : value;
+    draft.error.value = "";
+  }
+  return (
+    <>
+      <Field
+        label={label}
+        id={isOther ? undefined : draft.id}
+        error={isOther ? "" : draft.error.value}
+      >
+        {(control) => (
+          <select
+            {...control}
+            value={isOther ? OTHER_GROUND : draft.text.value}
+            onChange={({currentTarget}) => choose(currentTarget.value)}
+          >
+            <option value="" />
+            {grounds.map((ground) => (
+              <option key={ground}>{ground}</option>
+            ))}
+            <option value={OTHER_GROUND}>{otherGround}</option>
+          </select>
+        )}
+      </Field>
+      {isOther && <ReasonText draft={draft} isClosed={false} />}
+    </>
+  );
+}
+
+export const ReasonField = ({
+  reason: {draft, isClosed, hasGrounds},
+}: {
+  reason: Reason;
+}): VNode | null =>
   !draft ? null : (
     <div class="fields reason">
-      <Part
-        draft={draft}
-        label={draft.label}
-        advice={
-          draft.isPrivate
-            ? isClosed
-              ? t.allowed.closedReason
-              : ""
-            : `${describePermanence()} ${t.register.publicReason}`
-        }
-      />
+      {hasGrounds ? <Grounds draft={draft} /> : <ReasonText draft={draft} isClosed={isClosed} />}
     </div>
   );

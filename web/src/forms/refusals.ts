@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Shows the refusals of generated code at their field, and in the user's language.  The node gives
 // them codes and values (docs/HTTP.md, "Reason of a failure").
-import {ArgumentError, RefusedError} from "jotchain/errors";
+import {ApiError, ArgumentError, RefusedError} from "jotchain/errors";
 import type {Failure} from "jotchain/types";
 import {NO_SCOPE, type Scope, labelIn, scopeOfCollection} from "../registers/scope";
 import {listPredecessors} from "../registers/served_columns";
@@ -96,6 +96,7 @@ export function describeFailure(error: unknown, scope: Scope = NO_SCOPE): string
 /** Returns the member of the record that an error or a failure is about, if it names one. */
 export function findRefusedColumn(error: unknown): string | undefined {
   if (error instanceof ColumnError) return error.member;
+  if (error instanceof ApiError) return error.doubts.at(0)?.column;
   if (error instanceof ArgumentError) return error.path[0] === "record" ? error.path[1] : undefined;
   const {values}: Refusal = error instanceof RefusedError ? error.failure : Object(error);
   return values?.column ?? findRequiredColumn({values}) ?? values?.path?.split(".")[1];
@@ -139,4 +140,15 @@ export function locateRefusal(form: Draft, refusal: Refusal): [Draft, string] | 
     form.scope.isDescribed &&
     fields.find((one) => one.collection && record.endsWith(` ${one.text.value}`));
   return reference ? [reference, t.register.refersToNothing(reference.label)] : undefined;
+}
+
+/** Returns the field of the first doubt, and the sentences of all. */
+export function locateDoubts(form: Draft, error: ApiError): [Draft, string] | undefined {
+  const {code, collection, column, key} = error.doubts.at(0) ?? {};
+  if (!column || code === "revealing_reason") return undefined;
+  const fields = listDrafts(form);
+  const field =
+    (collection === form.scope.name && fields.find(({place}) => place === column)) ||
+    fields.find(({value}) => value === key);
+  return field && [field, describeError(error)];
 }

@@ -12,7 +12,7 @@ import {
   listDescriptions,
   nameSkipAction,
 } from "../state/descriptions";
-import {checkIdentifiers} from "../state/identifiers";
+import {listNextIdentifiers} from "../state/identifiers";
 import {findFunction, hasRole, mayCall, status} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkTo} from "../state/router";
@@ -59,7 +59,7 @@ type OfficeNumber = {collection: string; column: RegisterColumn};
 /** No action skips these numbers, but the contract continues after any that a record brings. */
 function OfficeNumberStep({collection, column}: OfficeNumber): VNode {
   const next = useQuery([collection], (signal) =>
-    checkIdentifiers(collection, {column: column.name, count: 1}, signal),
+    listNextIdentifiers(collection, {column: column.name, count: 1}, signal),
   ).data?.next[0];
   const label = labelIn(scopeOfCollection(collection), [column.name]);
   const title = t.incidents.numbers(`${labelOf(collection)}: ${label}`);

@@ -12,7 +12,7 @@ import {downloadResult} from "./downloads";
 import type {Job} from "./job";
 import {isOpen} from "./preview";
 import {Progress, Stopped} from "./progress";
-import {isListOfChanges, listReplaced} from "./overwriting";
+import {isListOfChanges, replacesValues} from "./overwriting";
 import {FileNotes, OpenQuestions, Questions} from "./questions";
 import {type Risk, type Row, isChange} from "./row";
 import {RowTable} from "./row_table";
@@ -20,9 +20,11 @@ import type {Asked} from "./source";
 
 type Props = {job: Job; onBack: () => void};
 
-const needsAttention = (row: Row) => !!row.remark && row.status !== "unchanged" && !row.isLeftOut;
+const needsAttention = (row: Row) => !!row.remark && row.status !== "unchanged" &&
+  (!row.isLeftOut || (row.doubt === "value" && !row.isDecided));
 const isCorrection = (row: Row) => row.status === "corrected";
-const isOmittedCorrection = (row: Row) => !!row.isLeftOut && row.finding.status === "corrected";
+const isOmittedCorrection = (row: Row) =>
+  !!row.isLeftOut && !row.doubt && row.finding.status === "corrected";
 
 /** A mistyped ID turns a new record into a correction of another one. */
 function CorrectionsNote({job}: {job: Job}) {
@@ -36,7 +38,7 @@ function CorrectionsNote({job}: {job: Job}) {
   if (!overwrites) return <Note kind="lock" title={t.import.keepsExisting} buttons={button}/>;
   return <Note kind="warn" title={t.import.overwrites(formatNumber(rows.length))} buttons={button}>
     {t.import.overwriteAdvice}{" "}
-    {isListOfChanges(job.source) && rows.some(({finding}) => listReplaced(finding).length > 0) &&
+    {isListOfChanges(job.source) && rows.some(({finding}) => replacesValues(finding)) &&
       t.import.purpose.replaces}
   </Note>;
 }
@@ -71,7 +73,8 @@ type RowTest = (row: Row) => boolean;
 const LISTS: {name: keyof typeof t.import.lists; counts: RowTest; keeps?: RowTest}[] = [
   {name: "corrected", counts: isCorrection, keeps: isOmittedCorrection},
   {name: "attention", counts: needsAttention,
-    keeps: (row) => !!row.isEdited || (!!row.isLeftOut && !row.doubt && !isOmittedCorrection(row))},
+    keeps: (row) => !!row.isEdited || row.doubt === "value" ||
+      (!!row.isLeftOut && !row.doubt && !isOmittedCorrection(row))},
   {name: "odd", counts: (row) => row.doubt === "odd"},
   {name: "jump", counts: (row) => row.doubt === "jump"},
   {name: "new", counts: (row) => row.status === "new"},

@@ -12,13 +12,13 @@ import "../texts/en/import";
 import type {Difference} from "./preview";
 import type {Source} from "./source";
 
-type Props = Difference & {source: Source};
+type Props = Difference & {source: Source; conflict?: {exported?: unknown}};
 
-export function ColumnChange({source, member: name, before, after}: Props): JSX.Element {
+export function ColumnChange({source, member: name, before, after, conflict}: Props): JSX.Element {
   const scope = scopeOf(source.target);
   const path = [name || "value"];
   const column = findOrMakeColumn(scope.verb ? listColumns(scope.name) : [], scope, path);
-  const records = [{[name]: before}, {[name]: after}];
+  const records = [{[name]: before}, {[name]: after}, {[name]: conflict?.exported}];
   const {data: titles} = useQuery(
     [],
     (signal) => readTitles(scope.verb ? [column] : [], records, {signal}),
@@ -32,6 +32,13 @@ export function ColumnChange({source, member: name, before, after}: Props): JSX.
       {labelIn(scope, path)}:{" "}
       {findDigests(before).length > 0 ? `(${t.import.notComparable})` : <del>{show(before)}</del>}{" "}
       <ins>{after === undefined ? t.import.removed : show(after)}</ins>
+      {conflict && (
+        <>
+          {" "}
+          ({t.import.exported}{" "}
+          {conflict.exported === undefined ? t.import.wasEmpty : show(conflict.exported)})
+        </>
+      )}
     </p>
   );
 }

@@ -1,21 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
-// The node only warns of a new row that may be no new record.  A key stays public permanently, so
-// the page leaves such a row out until the user includes it.
+// The node names the doubts about each row.  The page leaves such a row out until the user
+// includes it, and lists the rows by their kind of doubt.
 import type {CheckedRow, NodeRemark} from "./preview";
 
-export const DOUBTS = ["equal", "odd", "jump"] as const;
-/** The row equals a stored record, is unlike the other rows, or would move the numbers far. */
+export const DOUBTS = ["equal", "odd", "jump", "value"] as const;
+/** The row equals a record, is unlike the others, moves the numbers far, or has a wrong value. */
 export type Doubt = (typeof DOUBTS)[number];
 
-export function doubtOf({code}: NodeRemark): Doubt | undefined {
+export function doubtOf(code: string): Doubt {
   if (code === "equal_record") return "equal";
   if (code === "number_jump") return "jump";
-  return code.startsWith("odd_") ? "odd" : undefined;
+  return code.startsWith("odd_") ? "odd" : "value";
 }
 
-export function findDoubt(row: CheckedRow, among: readonly Doubt[]): Doubt | undefined {
-  const isNew = row.status === "new" || row.fault?.code === "no_number";
-  return among
-    .filter((doubt) => isNew || (doubt === "jump" && row.status === "corrected"))
-    .find((doubt) => row.warnings?.some((one) => doubtOf(one) === doubt));
+export const listDoubts = ({doubts, warnings = []}: CheckedRow): NodeRemark[] =>
+  warnings.filter(({code}) => doubts?.includes(code));
+
+export function findDoubt(row: CheckedRow): Doubt | undefined {
+  const kinds = new Set(listDoubts(row).map(({code}) => doubtOf(code)));
+  return DOUBTS.find((doubt) => kinds.has(doubt));
 }

@@ -6,6 +6,7 @@ import type {Accepted, LedgerFunction} from "jotchain/types";
 import {Sender, hasCode, poll} from "../bulk/sender";
 import {readSeqUnlessPending} from "../bulk/transactions";
 import {REASON, Reason, findReason} from "../forms/reason";
+import {scopeOf} from "../registers/scope";
 import {staySignedIn} from "../state/activity";
 import {sendInTurn, track} from "../state/changes";
 import {describeMessage} from "../state/errors";
@@ -13,7 +14,8 @@ import {functions} from "../state/network";
 import {t} from "../texts";
 import "../texts/en/import";
 import {labelOf} from "../texts/format";
-import {type Doubt, doubtOf, findDoubt} from "./doubts";
+import {findDeletedRows} from "./deleted_rows";
+import {findDoubt, listDoubts} from "./doubts";
 import {Journal} from "./journal";
 import {type Options, type PublicText, isOpen, requestPreview} from "./preview";
 import {describeRow} from "./remarks";
@@ -24,9 +26,10 @@ const TYPING_PAUSE_MS = 500;
 const RISKS = new Map<string | undefined, Risk>(
   [["restores_erased", "restore"], ["reverts", "revert"], ["may_revert", "revert"],
     ["conflict", "revert"], ["was_deleted", "revert"], ["number_taken", "revert"],
-    ["no_number", "unnumbered"]]);
-/** These warn of cells that are ignored, so they also matter if the row changes nothing. */
-const IGNORED_CELLS = new Set(["keeps_private", "computed_differs"]);
+    ["earlier_value", "revert"], ["key_taken", "revert"], ["no_number", "unnumbered"]]);
+const DELETED = {status: "faulty", fault: {code: "was_deleted", message: "", params: {}}};
+/** It warns of a cell that is ignored, so it also matters if the row changes nothing. */
+const IGNORED_CELL = "computed_differs";
 
 /** In the phase "waiting", the wallet has pending transactions, which dry runs would not see. */
 type Phase = "checking" | "waiting" | "checked" | "sending" | "saved" | "final";
@@ -40,8 +43,8 @@ const isHiddenFromNode = (row: Row) => row.isLeftOut && row.isDecided && row.dou
 type Settings = {
   /** It stands among the user's changes. */
   title?: string;
-  /** New rows with these are left out at first.  Without a list, only a jump is even shown. */
-  doubts?: readonly Doubt[];
+  /** Whether the warnings with this code mean nothing for these rows, so that they are dropped. */
+  ignores?: (code: string) => boolean;
 };
 
 function explain(error: unknown): unknown {
@@ -63,7 +66,7 @@ export class Job {
   readonly allowed = new Set<Risk>();
   readonly title: string;
 
-  #doubts?: readonly Doubt[];
+  #ignores: (code: string) => boolean;
   #controller = new AbortController();
   #tasks = new TaskQueue();
   #journal!: Journal;
@@ -73,9 +76,9 @@ export class Job {
   #timer?: number;
   #reasons = new Map<string, Reason>();  // by the names of their functions
 
-  constructor(readonly source: Source, {title, doubts}: Settings) {
+  constructor(readonly source: Source, {title, ignores = () => false}: Settings = {}) {
     this.title = title ?? `${t.navigation.import}: ${labelOf(source.target.name)}`;
-    this.#doubts = doubts;
+    this.#ignores = ignores;
     this.#functions = [source.target, ...functions.value];
   }
 
@@ -161,7 +164,8 @@ export class Job {
       await journal.prepare(this.rows.value);
       const unsaved = this.rows.value.filter(isUnsaved)
         .toSorted((a, b) => (a.finding.level ?? 0) - (b.finding.level ?? 0))
-        .map((row) => ({row, actions: [addReason(row.finding.action!)], gas: row.finding.gas}));
+        .map((row) => ({row, actions: [addReason(row.finding.action!)], gas: row.finding.gas,
+          force: row.finding.force}));
       const sender = new Sender(unsaved, {
         seq: this.#seq, signal: this.#controller.signal, functions: this.#functions,
         onSigned: (signed) =>
@@ -202,15 +206,20 @@ export class Job {
     const {target, file} = this.source;
     const {signal} = this.#controller;
     const options: Options = {
-      ...this.source.options, check: true, edits: [...this.#edits.values()],
+      ...this.source.options, check: true, force: "true", edits: [...this.#edits.values()],
       left_out: this.rows.value.filter(isHiddenFromNode).map((row) => row.number),
       allow_revert: this.allowed.has("revert"), restore_erased: this.allowed.has("restore"),
-      add_unnumbered: this.allowed.has("unnumbered"), known_new: !this.#doubts?.includes("equal"),
+      add_unnumbered: this.allowed.has("unnumbered"), known_new: this.#ignores("equal_record"),
     };
     const onProgress = (done: number) => this.checkedRows.value = done;
     const {layout, rows, publicTexts} = await poll(signal,
       () => requestPreview({action: target.name, file, options, signal, onProgress}));
     await this.#journal.recognise(rows);
+    const {verb, name} = scopeOf(target);
+    for (const row of verb === "create" ? await findDeletedRows(name, rows) : []) {
+      delete row.earlierReceipt;
+      if (!options.allow_revert) Object.assign(row, DELETED);
+    }
     this.source.show(layout);
     this.publicTexts.value = publicTexts;
     if (!this.hasOpenQuestion) this.#decide(this.#merge(rows));
@@ -222,7 +231,7 @@ export class Job {
     const known = new Map(this.rows.value.map((row) => [row.number, row]));
     return findings.map((finding) => {
       const {number, cells, status} = finding;
-      const warnings = finding.warnings?.filter((one) => this.#doubts || (doubtOf(one) ?? "jump") === "jump");
+      const warnings = finding.warnings?.filter(({code}) => !this.#ignores(code));
       finding.warnings = warnings?.length ? warnings : undefined;
       const row = known.get(number) ?? {number, cells, status, finding};
       if (finding.fault?.code !== "left_out") row.finding = finding;
@@ -235,7 +244,7 @@ export class Job {
     for (const row of rows) {
       const {status, fault, warnings, earlierReceipt} = row.finding;
       const remarks = fault ? [fault] : (isChange(row.finding) ||
-        warnings?.some(({code}) => IGNORED_CELLS.has(code))) && warnings;
+        warnings?.some(({code}) => code === IGNORED_CELL)) && warnings;
       const isSaved = !!earlierReceipt && !isDuplicate(row.finding);
       row.status = status;
       row.remark = remarks ? describeRow(remarks, row.finding, this.source) : undefined;
@@ -244,11 +253,11 @@ export class Job {
         row.status = "unchanged";
         row.remark = row.risk && {text: t.import.savedEarlier};
       }
-      row.doubt = isSaved ? undefined : findDoubt(row.finding, this.#doubts ?? []);
+      row.doubt = isSaved ? undefined : findDoubt(row.finding);
       if (!row.isDecided) row.isLeftOut = !!row.doubt;
       if (row.isLeftOut) {
         row.status = "faulty";
-        row.remark = row.doubt ? describeRow(warnings!.filter(doubtOf), row.finding, this.source)
+        row.remark = row.doubt ? describeRow(listDoubts(row.finding), row.finding, this.source)
           : {text: t.import.leftOut};
       }
       row.receipt = row.status === "unchanged" ? earlierReceipt : undefined;

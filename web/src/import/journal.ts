@@ -100,8 +100,12 @@ export class Journal {
     const rows = this.#applied.length > 0 ? findings.filter(({action}) => action) : [];
     for (let at = 0; at < rows.length; at += ROWS_AT_ONCE)
       await Promise.all(rows.slice(at, at + ROWS_AT_ONCE).map((row) => this.#identify(row)));
-    for (const row of rows)
-      if (!row.only_assigns) row.earlierReceipt = this.#receipts.get(row.fingerprint!);
+    for (const row of rows) {
+      const receipt = row.decided_by_record ? undefined : this.#receipts.get(row.fingerprint!);
+      const hasChangedSince = row.status !== "unchanged" &&
+        (row.record_height ?? 0) > (receipt?.height ?? 0);
+      if (!hasChangedSince) row.earlierReceipt = receipt;
+    }
   }
 
   async add(transactions: {id: string; rows: Row[]}[]) {

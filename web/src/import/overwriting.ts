@@ -3,7 +3,7 @@
 // Amount of a bank is not that of the invoice.
 import {scopeOf} from "../registers/scope";
 import {staySignedIn} from "../state/activity";
-import {type CheckedRow, type Options, isOpen, requestPreview} from "./preview";
+import {type CheckedRow, type Options, type Preview, isOpen, requestPreview} from "./preview";
 import type {Source} from "./source";
 
 export const isOwnExport = ({layout}: Source): boolean =>
@@ -12,9 +12,8 @@ export const isOwnExport = ({layout}: Source): boolean =>
 export const isListOfChanges = (source: Source): boolean =>
   scopeOf(source.target).verb === "update" && !isOwnExport(source);
 
-/** Returns the members whose stored value the row replaces. */
-export const listReplaced = ({changes = []}: CheckedRow): string[] =>
-  changes.filter(({before}) => before !== undefined && before !== "").map(({member}) => member);
+export const replacesValues = ({changes = []}: CheckedRow): boolean =>
+  changes.some(({before}) => before !== undefined && before !== "");
 
 /** Any answer shows well enough which cells differ. */
 const guessAnswers = ({layout}: Source): Options =>
@@ -25,20 +24,26 @@ const guessAnswers = ({layout}: Source): Options =>
   );
 
 /** Checks the file as a list of changes. */
-export async function checkChanges(source: Source, action: string): Promise<CheckedRow[]> {
-  const options = {...source.options, ...guessAnswers(source), check: true, allow_revert: true};
-  const preview = requestPreview({action, file: source.file, options, signal: source.signal});
-  return (await staySignedIn(preview)).rows;
+export function checkChanges(source: Source, action: string): Promise<Preview> {
+  const options = {
+    ...source.options,
+    ...guessAnswers(source),
+    check: true,
+    changes: true,
+    allow_revert: true,
+    force: "true",
+  };
+  return staySignedIn(requestPreview({action, file: source.file, options, signal: source.signal}));
 }
 
 /** Leaves out each column that would replace a stored value.  The user can choose it again. */
 export async function leaveOutOverwriting(source: Source): Promise<void> {
   if (source.error.value || !isListOfChanges(source)) return;
-  const rows = await checkChanges(source, source.target.name);
-  const paths = new Set(rows.flatMap(listReplaced).map((member) => `record.${member}`));
+  const {questions} = await checkChanges(source, source.target.name);
   // Nobody could choose a fixed column again, such as one that only its steps change.
-  for (const {path, isFixed} of source.fields) if (isFixed) paths.delete(path);
-  source.overwriting = [...paths].flatMap((path) => source.findColumns(path));
+  source.overwriting = questions.flatMap(({remark}) =>
+    source.findField(remark.params.field)?.isFixed ? [] : remark.column!,
+  );
   for (const column of source.overwriting) source.assign(column, "", false);
   if (source.overwriting.length > 0) await source.read();
 }

@@ -17,7 +17,6 @@ import {askManager} from "../widgets/hidden_note";
 import {listAdmins} from "../widgets/values";
 import {CheckStep} from "./check_step";
 import {ColumnsStep} from "./columns_step";
-import {DOUBTS} from "./doubts";
 import {FileStep} from "./file_step";
 import {Job} from "./job";
 import {Steps} from "./progress";
@@ -58,7 +57,7 @@ function Import({first}: {first?: LedgerFunction}) {
     {!file && <FileStep target={target} onTarget={setTarget} onRead={setFile}/>}
     {file && !job &&
       <ColumnsStep source={file} onBack={restart}
-        onCheck={() => setJob(new Job(file, {doubts: DOUBTS}))}>
+        onCheck={() => setJob(new Job(file))}>
         <PurposeQuestion source={file} onChange={setFile}/>
       </ColumnsStep>}
     {job && step === 2 && <CheckStep job={job} onBack={leaveCheck}/>}

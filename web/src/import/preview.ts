@@ -37,6 +37,14 @@ type Request = {
   onProgress?: (done: number) => void;
 };
 
+/** `questions` has those that only the check finds. */
+export type Preview = {
+  layout: Layout;
+  rows: CheckedRow[];
+  publicTexts: PublicText[];
+  questions: Question[];
+};
+
 /** The node cannot read the file. */
 export class FileError extends Error {
   constructor(readonly remark: NodeRemark) {
@@ -65,20 +73,22 @@ export async function requestPreview({
   options,
   signal,
   onProgress,
-}: Request): Promise<{layout: Layout; rows: CheckedRow[]; publicTexts: PublicText[]}> {
+}: Request): Promise<Preview> {
   const response = await upload(apiPath("import", action), withOptions(options, file), signal);
   const rows: CheckedRow[] = [];
   const publicTexts: PublicText[] = [];
+  const questions: Question[] = [];
   let layout: Layout | undefined;
   let last: Line = {};
   for await (last of readLines<Line>(response, signal)) {
     layout ??= last.file;
     publicTexts.push(...(last.public ?? []));
     rows.push(...(last.rows ?? []));
+    if (last.question) questions.push(last.question);
     if (last.checked !== undefined) onProgress?.(last.checked);
   }
   throwIfRefused(last);
   return layout && last.done
-    ? {layout, rows, publicTexts}
+    ? {layout, rows, publicTexts, questions}
     : rethrow("The answer is incomplete.", signal);
 }

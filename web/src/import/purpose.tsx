@@ -55,7 +55,9 @@ export async function findUsualUpdate(source: Source): Promise<Source | undefine
     (await listRecords(scopeOf(source.target).name, {limit: 0, private: false})).total === 0;
   const isNew = async (): Promise<boolean> =>
     source.layout.value!.fits &&
-    (await checkChanges(source, found.update.name)).every(({fault}) => fault?.code === "no_record");
+    (await checkChanges(source, found.update.name)).rows.every(
+      ({fault}) => fault?.code === "no_record",
+    );
   if (found.column.key && ((await isEmpty()) || (await isNew()))) return undefined;
   return retarget(source, found.update);
 }

@@ -32,7 +32,8 @@ function nameChoice(source: Source, {option, remark}: Asked, value: string) {
   if (option !== "map" && option !== "join") return names[value] ?? value;
   const [columns, path] = parseAssignment(value);
   if (!path) return t.import.leaveOut;
-  if (remark.code === "several_fields") return source.findField(path)?.label ?? path;
+  if (["several_fields", "similar_heading"].includes(remark.code))
+    return source.findField(path)?.label ?? path;
   return columns.map((column) => nameColumn(source, column)).join(" + ");
 }
 

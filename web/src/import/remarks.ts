@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says the remarks of the node in the user's language, with the labels and controls of the page.
 import {hasStatus} from "jotchain/errors";
+import type {CodedText} from "jotchain/types";
 import {describeMissingRight} from "../forms/missing_rights";
 import {type Refusal, describeRefusal, findRefusedColumn} from "../forms/refusals";
 import {labelIn, scopeOf} from "../registers/scope";
 import {describeError, describeMessage} from "../state/errors";
 import {t} from "../texts";
+import {toPlainText} from "../texts/coded_text";
 import "../texts/en/import";
+import {formatList} from "../texts/format";
 import {FileError, type NodeRemark} from "./preview";
 import type {Finding, Remark} from "./row";
 import type {Source} from "./source";
@@ -17,15 +20,17 @@ const refusalOf = ({message, params}: NodeRemark): Refusal | undefined =>
   params.refusal ? {code: String(params.refusal), message, values: Object(params)} : undefined;
 
 /** These say only that a text is no value of the type. */
-export const MISFIT_CODES = ["invalid", "not_a_date", "not_a_whole_number", "mistyped_address"];
+export const MISFIT_CODES = ["invalid", "not_a_date", "not_a_whole_number"];
 
 export function describeRemark(remark: NodeRemark, source?: Source): string {
   const {code, message, params} = remark;
   const field = source?.findField(params.field);
+  if (params.sentence) return toPlainText(params.sentence as CodedText, t.nodeSentences);
+  const members = [params.member ?? params.members ?? []].flat().map(String);
   const label =
     field?.label ??
-    (source && params.member
-      ? labelIn(scopeOf(source.target), [String(params.member)])
+    (source && members.length > 0
+      ? formatList(members.map((member) => labelIn(scopeOf(source.target), member.split("."))))
       : String(params.label ?? ""));
   if (field && MISFIT_CODES.includes(code)) return field.describeLimits();
   const refusal = refusalOf(remark);

@@ -27,7 +27,8 @@ function Result({job, row: {number, status, remark, risk, finding}, isLeftOut}: 
     {remark ? <p class={kind}>{isWarning && t.import.warning} {remark.text}</p>
       : status !== "corrected" && <span class="pill" data-kind="good">{t.import.is[status]}</span>}
     {(status === "corrected" || (isFaulty && risk && !isLeftOut)) &&
-      finding.changes?.map((difference) => <ColumnChange {...difference} source={job.source}/>)}
+      finding.changes?.map((difference) => <ColumnChange {...difference} source={job.source}
+        conflict={finding.conflicts?.find(({member}) => member === difference.member)}/>)}
   </td>;
 }
 
@@ -67,7 +68,8 @@ const Line = ({job, row, isLeftOut, isEditable, canLeaveOut}: RowProps & Abiliti
   <th scope="row" data-name={t.import.row}>{row.number}</th>
   {listLabels(job).map((label, column) => label && <td data-name={label}>
     {isEditable ? <CellEditor job={job} row={row} column={column} label={label}
-        isInvalid={row.status === "faulty" && !row.isLeftOut && row.remark?.column === column}
+        isInvalid={row.status === "faulty" && !(row.isLeftOut && row.isDecided) &&
+          row.remark?.column === column}
         isLeftOut={row.isLeftOut && row.isDecided}/>
       : <bdi>{row.cells[column]}</bdi>}
     <SavedValue source={job.source} finding={row.finding} column={column}/>

@@ -13,14 +13,13 @@ import {findWrapper, titleOf} from "../registers/arguments";
 import {type Column, findOrMakeColumn, listColumns, toCurrentForm} from "../registers/columns";
 import {scopeOfCollection} from "../registers/scope";
 import {partsOf, typeOfPart} from "../registers/served_types";
-import {findChange} from "../state/change_list";
+import {findChange, isFromThisTab} from "../state/change_list";
 import {type Change, save, unlessOffline} from "../state/changes";
 import {describeCollection, entriesOf, memberOf} from "../state/descriptions";
 import {offlineSince} from "../state/events";
 import {findFunction} from "../state/network";
 import {readRecord} from "../state/records";
 import {linkToRecord} from "../state/router";
-import {walletId} from "../state/session";
 import {waitUntil} from "../state/wait_until";
 import {t} from "../texts";
 import "../texts/en/register";
@@ -64,11 +63,11 @@ function toArguments(called: LedgerFunction, key: string, record: unknown, edits
   return wrapper ? {[wrapper]: values} : values;
 }
 
-/** The user's own changes since the form was opened are no conflict. */
+/** This tab's own changes since the form was opened are no conflict. */
 async function findRevision({collection, key, value}: SeenRecord, stored: unknown) {
   const count = revisionOf(stored) - revisionOf(value);
   const later = count > 0 ? await readVersions(collection, key, count) : [];
-  return revisionOf(later.every(({wallet}) => wallet === walletId.value) ? stored : value);
+  return revisionOf(later.every(isFromThisTab) ? stored : value);
 }
 
 /** A colleague can still be faster while the change waits for the node or for a block. */
@@ -106,7 +105,7 @@ async function saveCorrection({called, seen, edits: newEdits, shared, title}: Co
   watchRefusal(change, title);
 }
 
-/** Saves, or first shows what somebody else has changed since the user saw the record. */
+/** Saves, or first shows what somebody else, or another tab, has changed since the user saw the record. */
 async function submitCorrection(correction: Correction, mayRepeat = true): Promise<void> {
   const {seen, edits} = correction;
   if (!edits.size) return;
@@ -118,7 +117,7 @@ async function submitCorrection(correction: Correction, mayRepeat = true): Promi
     .filter(isContent).map((one) => ({...one,
       column: findOrMakeColumn(columns, scopeOfCollection(collection), [one.name]),
       version: versions.find(({changed}) => changed.includes(one.name)) ?? versions[0]}))
-    .filter(({version}) => version.wallet !== walletId.value);
+    .filter(({version}) => !isFromThisTab(version));
   const updated = {...correction, seen: {...seen, value: newest ?? seen.value}};
   if (others.length > 0)
     return showDialog(<ConflictSheet key={versions[0].transaction} others={others}

@@ -23,7 +23,7 @@ import {Loaded} from "../widgets/loaded";
 import {Sheet} from "../widgets/sheet";
 import {Value} from "../widgets/untyped_value";
 import {NotSearched} from "../widgets/values";
-import {type Condition, listConditions} from "./filters";
+import {type Condition, TODAY, listConditions, listPublicConditions} from "./filters";
 
 const OFFERED_MAX = 40;
 const PAGES_MAX = 4;
@@ -100,9 +100,20 @@ function ValueChoice({column, ticked}: {column: Column; ticked: Signal<unknown[]
   );
 }
 
-type Entry = {column: Column; condition: Condition; from: Draft; to: Draft; refers: Draft};
+const BOUNDS = ["from", "to"] as const;
+type Bound = (typeof BOUNDS)[number];
+type Entry = {
+  column: Column;
+  condition: Condition;
+  from: Draft;
+  to: Draft;
+  refers: Draft;
+  /** These bounds are the day on which the button runs. */
+  today: Bound[];
+};
 
-function startEntry(column: Column, {from, to, refers, isEmpty}: Partial<Filter> = {}): Entry {
+function startEntry(column: Column, offered: Condition[], filter: Partial<Filter> = {}): Entry {
+  const {from, to, refers, isEmpty} = filter;
   const {name, path, scope, declared, target, isPrivate} = column;
   const kind = declared.kind !== "any" ? declared.kind : target ? "string" : "int";
   // A bound can lie outside the limits of the column.
@@ -113,8 +124,14 @@ function startEntry(column: Column, {from, to, refers, isEmpty}: Partial<Filter>
     presumed: declared.presumed,
   };
   const make = (value: unknown, isOptional: boolean): Draft =>
-    new Draft(type, value, {name, path, scope, isOptional, isPrivate});
-  const usual = (from ?? to) === undefined ? listConditions(column)[0] : "range";
+    new Draft(type, value === TODAY ? undefined : value, {
+      name,
+      path,
+      scope,
+      isOptional,
+      isPrivate,
+    });
+  const usual = (from ?? to) === undefined ? offered[0] : "range";
   const condition = isEmpty === undefined ? usual : isEmpty ? "empty" : "notEmpty";
   return {
     column,
@@ -122,20 +139,35 @@ function startEntry(column: Column, {from, to, refers, isEmpty}: Partial<Filter>
     from: make(from, true),
     to: make(to, true),
     refers: make(refers, false),
+    today: BOUNDS.filter((bound) => filter[bound] === TODAY),
   };
+}
+
+/** A bound of a time means the whole day or minute that was typed. */
+function widenBounds({text: from}: Draft, {text: to}: Draft): void {
+  const isDay = (text: string): boolean => text.trim() !== "" && !text.includes(":");
+  if (isDay(from.value)) from.value = `${from.value.trim()} 00:00`;
+  if (isDay(to.value)) to.value = `${to.value.trim()} 23:59`;
+  to.value = to.value.replace(/([ T]\d?\d:\d\d)(?= |Z|$)/, "$1:59");
 }
 
 /** Returns nothing if a field shows a fault. */
 function readEntry(
-  {column, condition, from, to, refers}: Entry,
+  {column, condition, from, to, refers, today}: Entry,
   oneOf: unknown[],
 ): Filter | undefined {
   const filter = {member: column.name};
   switch (condition) {
     case "range":
+      if (column.declared.kind === "time") widenBounds(from, to);
       if (!from.validate() || !to.validate()) return;
-      if (from.value !== undefined || to.value !== undefined)
-        return {...filter, from: from.value, to: to.value};
+      if (from.value !== undefined || to.value !== undefined || today.length > 0)
+        return {
+          ...filter,
+          from: from.value,
+          to: to.value,
+          ...Object.fromEntries(today.map((bound) => [bound, TODAY])),
+        };
       from.showFault(t.register.enterLimit);
       return;
     case "refers":
@@ -152,18 +184,33 @@ type FilterSheetProps = {
   columns: Column[];
   first: Column;
   filters: Filter[];
+  /** The filter becomes public, and a date can be compared with today. */
+  isForButton?: boolean;
   onApply: (filter: Filter) => void;
 };
 
-export function FilterSheet({columns, first, filters, onApply}: FilterSheetProps): VNode {
+export function FilterSheet({
+  columns,
+  first,
+  filters,
+  isForButton,
+  onApply,
+}: FilterSheetProps): VNode {
+  const listOffered = isForButton ? listPublicConditions : listConditions;
   const findFilter = ({name}: Column): Filter | undefined =>
     filters.find(({member}) => member === name);
-  const [entry, setEntry] = useState(() => startEntry(first, findFilter(first)));
+  const [entry, setEntry] = useState(() =>
+    startEntry(first, listOffered(first), findFilter(first)),
+  );
   const ticked = useSignal(findFilter(first)?.oneOf ?? []);
   const {column, condition} = entry;
   function choose(other: Column): void {
     ticked.value = findFilter(other)?.oneOf ?? [];
-    setEntry(startEntry(other, findFilter(other)));
+    setEntry(startEntry(other, listOffered(other), findFilter(other)));
+  }
+  function toggleToday(bound: Bound): void {
+    const others = entry.today.filter((one) => one !== bound);
+    setEntry({...entry, today: others.length < entry.today.length ? others : [...others, bound]});
   }
   async function submit(): Promise<boolean> {
     if (condition === "refers") await resolveNames(entry.refers);
@@ -195,18 +242,30 @@ export function FilterSheet({columns, first, filters, onApply}: FilterSheetProps
               setEntry({...entry, condition: event.currentTarget.value as Condition})
             }
           >
-            {listConditions(column).map((one) => (
+            {listOffered(column).map((one) => (
               <option value={one}>{t.register.conditions[one]}</option>
             ))}
           </select>
         )}
       </Field>
-      {condition === "range" && (
-        <>
-          <Part key={entry.from.id} draft={entry.from} label={t.register.from} />
-          <Part key={entry.to.id} draft={entry.to} label={t.register.to} />
-        </>
-      )}
+      {condition === "range" &&
+        BOUNDS.map((bound) => (
+          <>
+            {!entry.today.includes(bound) && (
+              <Part key={entry[bound].id} draft={entry[bound]} label={t.register[bound]} />
+            )}
+            {isForButton && column.kind === "date" && (
+              <label class="tickbox">
+                <input
+                  type="checkbox"
+                  checked={entry.today.includes(bound)}
+                  onChange={() => toggleToday(bound)}
+                />
+                {t.register[bound]} {t.register.today(0)}
+              </label>
+            )}
+          </>
+        ))}
       {condition === "refers" && (
         <Part key={entry.refers.id} draft={entry.refers} label={t.register.record} />
       )}

@@ -31,6 +31,19 @@ export function listConditions(column: Column): Condition[] {
   return [type.condition, ...byPresence];
 }
 
+/** A bound of a date in the condition of a button can be this. */
+export const TODAY = "today";
+
+/** Returns those that a button or a view for everyone can have.  They name no private text. */
+export const listPublicConditions = (column: Column): Condition[] =>
+  listConditions(column).filter(
+    (one) =>
+      !column.isPrivate ||
+      !["oneOf", "refers"].includes(one) ||
+      !!column.choices ||
+      column.declared.kind === "bool",
+  );
+
 /** Whether the user can neither filter nor sort by this column, because it is private. */
 export const isHiddenColumn = (columns: Column[], name: unknown): boolean =>
   columns.some((one) => one.name === name && one.isPrivate && listConditions(one).length === 0);
@@ -53,7 +66,10 @@ export function toWhere(filters: Filter[]): ListOptions["where"] {
 
 function describeFilter(column: Column, filter: Filter, titles?: Titles): string {
   const {from, to, oneOf, refers, isEmpty} = filter;
-  const show = (value: unknown): string => showValue(column, value, titles);
+  const show = (value: unknown): string =>
+    value === TODAY && column.kind === "date"
+      ? t.register.today(0)
+      : showValue(column, value, titles);
   const words = t.register.is;
   if (isEmpty !== undefined) return isEmpty ? words.empty() : words.notEmpty();
   if (oneOf) return words.eq(formatList(oneOf.map(show), "disjunction"));

@@ -3,7 +3,7 @@
 import type {Column} from "../registers/columns";
 import {columnOf, isReplaced} from "../registers/served_columns";
 import type {Filter, View} from "../state/list_views";
-import {listFilterable} from "./filters";
+import {TODAY, listFilterable} from "./filters";
 
 /** Returns undefined unless the type of the column clearly has this value. */
 function convertValue({declared: {kind}, choices, target}: Column, value: unknown): unknown {
@@ -11,7 +11,7 @@ function convertValue({declared: {kind}, choices, target}: Column, value: unknow
   if (choices) return choices.includes(text) ? text : undefined;
   if (kind === "int") return /^-?\d{1,15}$/.test(text) ? Number(text) : undefined;
   if (kind === "bool") return typeof value === "boolean" ? value : undefined;
-  if (kind === "date") return /^\d{4}-\d\d-\d\d$/.test(text) ? text : undefined;
+  if (kind === "date") return text === TODAY || /^\d{4}-\d\d-\d\d$/.test(text) ? text : undefined;
   if (kind === "decimal") return /^-?\d+(\.\d+)?$/.test(text) ? text : undefined;
   return target ? undefined : text;
 }

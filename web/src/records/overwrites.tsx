@@ -4,6 +4,7 @@
 import {isTemporary} from "jotchain/errors";
 import {sleep} from "jotchain/time";
 import type {RecordName} from "jotchain/types";
+import {isFromThisTab} from "../state/change_list";
 import type {Change} from "../state/changes";
 import {waitUntil} from "../state/wait_until";
 import {linkToRecord} from "../state/router";
@@ -26,7 +27,7 @@ async function describeOverwrites(change: Change, {collection, key, value}: Seen
   return findDifferences(older[0].value, own.value).filter(isContent).flatMap((difference) => {
     const {name, before} = difference;
     const author = older.find(({changed}) => changed.includes(name)) ?? older[0];
-    if (isSame(seen.get(name), before) || author.wallet === change.wallet) return [];
+    if (isSame(seen.get(name), before) || isFromThisTab(author)) return [];
     return {
       title: t.records.overwritten(author.name ?? t.records.theNetwork, key),
       details: <>{t.records.yourSaving} <DifferencesInWords differences={[difference]}/>.</>,

@@ -89,7 +89,7 @@ function makeRecord(table: string, create: LedgerFunction, samples: Samples): Va
 /** Checks read only public columns, and a stored record has passed them. */
 async function borrowPublicValues(table: string, create: LedgerFunction): Promise<Values> {
   const {columns} = describeCollection(table);
-  const stored = (await client.list(table, {limit: 1})).records.at(0)?.value;
+  const stored = (await client.list(table, {limit: 1, raw: true})).records.at(0)?.value;
   const distinct = columns.filter(({key, unique}) => key || unique).map(({name}) => name);
   return Object.fromEntries(
     listWritable(table, create)

@@ -16,6 +16,10 @@ export const hasOpenChanges = computed(() => changes.value.some((change) => chan
 
 export const hasLoneChanges = (): boolean => changes.value.some((change) => change.isAlone.value);
 
+/** The user has seen these changes, but perhaps not those of her other tabs. */
+export const isFromThisTab = ({transaction}: {transaction?: string}): boolean =>
+  !!transaction && changes.value.some(({accepted}) => accepted.value?.id === transaction);
+
 export const findChange = (collection: string, key: string): Change | undefined =>
   changes.value.find(({description}) =>
     description.records?.some((record) => record.collection === collection && record.key === key),

@@ -13,6 +13,7 @@ import type {ComponentChildren} from "preact";
 import {t} from "../texts";
 import "../texts/en/forms";
 import {allChanges, changes, isUnsent} from "./change_list";
+import {answerDoubts} from "./doubts";
 import {describeError, describeMessage} from "./errors";
 import {keepRunning, markOffline, notify, offlineSince} from "./events";
 import {functions, looksAfterNode, noteFinal} from "./network";
@@ -121,8 +122,13 @@ export class Change {
       if (walletId.value !== this.wallet) throw new SignedOutError();
       const {mark, droppedSeq} = this.description;
       const seq = droppedSeq && Math.min(droppedSeq, (await client.member(this.wallet!)).next_seq);
-      return client.submit(actions, {orPropose: true, functions: seen, mark, seq,
-        acceptNewReaders: acceptsReaders(actions, seen)});
+      const options = {orPropose: true, exact: true, functions: seen, mark, seq,
+        acceptNewReaders: acceptsReaders(actions, seen)};
+      return client.submit(actions, options).catch((error) => {
+        const force = error instanceof ApiError ? answerDoubts(actions, error.doubts) : [];
+        if (force.length === 0) throw error;
+        return client.submit(actions, {...options, force});
+      });
     };
     while (!this.accepted.value) {
       if (offlineSince.value) this.note.value = t.sending.kept;

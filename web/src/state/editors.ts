@@ -4,4 +4,6 @@ import "./router";
 
 /** Whether this contract, table or action belongs to documents or buttons, which have editors. */
 export const isOfEditor = (name: string): boolean =>
-  /^((create|update|delete|set)_)?(document_(wording|logo)|record_button)s?$/.test(name);
+  /^((create|update|delete|set|note)_)?(document_(wording|logo)|record_button|button_run)s?$/.test(
+    name,
+  );

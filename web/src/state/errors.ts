@@ -2,8 +2,11 @@
 import {
   ApiError, FunctionChangedError, NetworkError, SignedOutError, WrongOrganisationError,
 } from "jotchain/errors";
+import type {Doubt} from "jotchain/types";
 import {t} from "../texts";
+import {toPlainText} from "../texts/coded_text";
 import {asSentence, givenLabels} from "../texts/format";
+import {isAnswerable} from "./doubts";
 
 /**
  * Returns true if `import()` has failed, because the node did not answer or was upgraded.  Browsers
@@ -23,6 +26,16 @@ export const describeMessage = (message: string): string =>
   isOutOfGas(message) ? t.errors.tooMuchWork
     : asSentence(givenLabels.value.get(`message:${message}`) ?? message);
 
+const DOUBTS_SHOWN_MAX = 5;
+
+export const describeDoubt = (doubt: Doubt): string =>
+  toPlainText(doubt.coded_message, t.nodeSentences);
+
+export const describeDoubts = (doubts: Doubt[]): string => [
+  ...doubts.slice(0, DOUBTS_SHOWN_MAX).map(describeDoubt),
+  t.common.saveAgain,
+].join(" ");
+
 /** Returns one or two sentences for the user.  The refusal of a contract keeps its words. */
 export function describeError(error: unknown): string {
   if (error instanceof NetworkError) return t.errors.noAnswer;
@@ -33,6 +46,7 @@ export function describeError(error: unknown): string {
   if (error instanceof ApiError) {
     if (error.status === 429) return t.errors.busy;
     if (isFromFutureBlock(error)) return t.errors.futureBlock;
+    if (isAnswerable(error.doubts)) return describeDoubts(error.doubts);
     const known = Object.entries(t.errors).find(([code]) => code === error.code);
     if (known) return known[1];
   }

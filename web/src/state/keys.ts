@@ -5,7 +5,7 @@ import {cleanText} from "../texts/unicode";
 import {client} from "./session";
 
 /** A key that is `text` or looks like it.  If it does not exist, its record was deleted. */
-export type KeyMatch = KeyList["keys"][number];
+type KeyMatch = KeyList["keys"][number];
 
 const KEY_CHARACTERS_MAX = 256;
 
@@ -28,19 +28,4 @@ export async function resolveKey(
   );
   const best = forms.find(({key}) => key === typed) ?? forms.find(({exists}) => exists);
   return (best ?? forms.at(0))?.key ?? typed;
-}
-
-/** Returns a key of these collections that looks like `id`, unless they have `id` itself. */
-export function findLookAlike(
-  matches: KeyMatch[],
-  collections: string[],
-  id: string,
-): string | undefined {
-  const keys = matches
-    .filter(
-      ({text, collection, exists}) =>
-        exists && collections.includes(collection) && cleanText(text) === cleanText(id),
-    )
-    .map(({key}) => key);
-  return keys.includes(id) ? undefined : keys.at(0);
 }

@@ -36,7 +36,7 @@ export const readerOptions = (collection: string): ListOptions =>
 export const listRecords = <V>(collection: string, options: ListOptions = {}) =>
   client.list<V>(collection,
     {...readerOptions(collection),
-      emptied: true,
+      raw: true, emptied: true,
       sign_offs: describeCollection(collection).sign_offs.length > 0 || undefined, ...options})
     .then(noteMissing);
 
@@ -55,12 +55,13 @@ export function listVersions<V>(
   collection: string, key: string, options: PageOptions & {private?: boolean} = {},
 ): Promise<{versions: Version<V>[]; next?: string}> {
   if (!fitsInPath(key)) return findListedVersion<V>(collection, key, options);
-  return client.history<V>(collection, key, {private: mayReadAny(collection), emptied: true, ...options})
+  return client.history<V>(collection, key, {private: mayReadAny(collection), raw: true, emptied: true,
+    ...options})
     .then(noteMissing);
 }
 
 export const listChangeLog = (options: ChangeLogOptions): Promise<ChangeLogPage> =>
-  client.changeLog({private: !!readableCollections.value, ...options}).then(noteMissing);
+  client.changeLog({private: !!readableCollections.value, raw: true, ...options}).then(noteMissing);
 
 /** Reads all pages.  Use it only where a filter limits their number. */
 export async function listAllRecords<V>(collection: string, options: ListOptions = {}) {

@@ -60,6 +60,7 @@ const requestTotals = (
     signal,
     ...readerOptions(collection),
     utc_offset: offset,
+    partial: true,
   });
 
 export async function readTotals(list: ShownList, signal?: AbortSignal): Promise<Totals> {

@@ -13,7 +13,7 @@ import {warnOfLeftOut} from "../forms/left_out";
 import {findObstacle} from "../forms/readers";
 import {describeFailure, findRefusedColumn, isAboutRevision} from "../forms/refusals";
 import {makeUpdate, warnOfFormerReaders} from "../forms/revisions";
-import {compareWithStoredKeys, warnOfDoubts, warnOfLookAlikes} from "../forms/typed_keys";
+import {compareWithStoredKeys} from "../forms/typed_keys";
 import {resolveNames} from "../forms/typed_names";
 import {isSame} from "../records/differences";
 import {stepsOf} from "../records/steps";
@@ -86,22 +86,18 @@ const recordOf = (edit: RowEdit): object =>
   );
 
 /** Runs just before the row is signed, so that rows keep their order and can wait for the node. */
-async function checkCells(edit: RowEdit): Promise<void> {
+async function resolveCells(edit: RowEdit): Promise<void> {
   const drafts = [...edit.cells.value.values()].map(({draft}) => draft);
   await Promise.all(drafts.map((draft) => resolveNames(draft)));
-  if ((await Promise.all(drafts.map(warnOfDoubts))).includes(true)) throw new MarkedError();
 }
 
 async function create(edit: RowEdit, addReason: AddReason): Promise<number> {
   const [collection, {called}] = [collectionOf(edit), edit];
-  for (const {draft} of edit.cells.value.values()) {
-    if (warnOfLookAlikes(draft, await compareWithStoredKeys(draft), [collection]))
-      throw new MarkedError();
-  }
+  await Promise.all([...edit.cells.value.values()].map(({draft}) => compareWithStoredKeys(draft)));
   const description = describeCreation(called, collection, recordOf(edit));
   const readers = isRestricted(called.params) && {[READERS]: []};
   async function makeActions(): Promise<Action[]> {
-    await checkCells(edit);
+    await resolveCells(edit);
     const record = recordOf(edit);
     // A reference can be the key, to which the description links.
     Object.assign(description, describeCreation(called, collection, record));
@@ -151,7 +147,7 @@ async function update(
   let before: unknown;
   async function makeActions(): Promise<Action[]> {
     await earlier?.waitUntilSaved();
-    await checkCells(edit);
+    await resolveCells(edit);
     const {stored, shown} = await readBothForms(collection, key);
     await markConflicts(edit, (before = shown));
     const warning = warnOfSignOffs(collection, shown);

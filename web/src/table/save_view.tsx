@@ -2,6 +2,7 @@
 // Keeps the arrangement of a list under a name: for the user, or as a view of the register.
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
+import {listPublicConditions} from "../records/filters";
 import {isDeclared} from "../state/descriptions";
 import {describeError} from "../state/errors";
 import {type View, setView} from "../state/list_views";
@@ -59,6 +60,14 @@ export function SaveViewSheet(props: Props): VNode {
   const [error, setError] = useState("");
   const {filters} = chosen;
   const isOnNode = keepPrivate(filters, columns).length > 0;
+  const namesPrivateText = filters.some(({member, oneOf, refers}) => {
+    const column = columns.find(({name}) => name === member);
+    return (
+      column &&
+      (oneOf ?? refers) !== undefined &&
+      !listPublicConditions(column).includes(oneOf ? "oneOf" : "refers")
+    );
+  });
   const words = t.grid.views;
   async function submit(form: HTMLFormElement): Promise<boolean> {
     const answers = new FormData(form);
@@ -92,7 +101,7 @@ export function SaveViewSheet(props: Props): VNode {
           />
         )}
       </Field>
-      {hasRole("admin") && isDeclared(collection) ? (
+      {hasRole("admin") && isDeclared(collection) && !namesPrivateText ? (
         <fieldset>
           <legend>{words.forWhom}</legend>
           <label class="tickbox">

@@ -28,6 +28,12 @@ export const joinTexts = (values: CodedText[]): CodedText => ({
   values,
 });
 
+/** What has no translation stays English. */
+export const toPlainText = (coded: CodedText, sentences: NodeSentences = {}): string =>
+  translateText(coded, sentences)
+    .map((piece) => (typeof piece === "string" ? piece : piece.english))
+    .join("");
+
 export function translateText(coded: CodedText | string, sentences: NodeSentences): Piece[] {
   if (typeof coded === "string") return [coded];
   const values = coded.values.map((value) => translateText(value, sentences));

@@ -105,6 +105,7 @@ const texts: Texts = {
     qrCode: "QR-Code",
     nothingFound: "Nichts gefunden",
     nothingChanged: "Es wurde nichts geändert.",
+    saveAgain: "Korrigieren Sie das, oder bestätigen Sie noch einmal, um es trotzdem zu speichern.",
     escapeAgain: "Ihre Eingaben sind nicht gespeichert. Ein weiteres Escape verwirft sie.",
     leave: "Ihre Eingaben sind nicht gespeichert. Seite verlassen?",
     notFound: "Diese Seite gibt es nicht",

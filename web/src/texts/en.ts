@@ -42,6 +42,7 @@ const texts = {
     qrCode: "QR code",
     nothingFound: "Nothing found",
     nothingChanged: "Nothing was changed.",
+    saveAgain: "Correct it, or press the same button again to save it anyway.",
     escapeAgain: "Your entries are not saved. Press Escape again to discard them.",
     leave: "Your entries are not saved. Leave this page?",
     notFound: "This page does not exist",

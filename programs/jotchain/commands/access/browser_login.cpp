@@ -19,6 +19,7 @@
 #include "launch/redirect_file.hpp"
 #include "ledger/actions.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/cli/submit_actions.hpp"
 
 namespace programs {
 
@@ -111,7 +112,7 @@ bool wait_for_yes(AnswerReader& reader, PageConnection& connection) {
 
 /// Returns the `id` of the transaction and the `warning` of the node.
 Json submit_for_page(const Json::Array& actions, jose::Signer& signer, const Node& node) {
-    const auto accepted = submit_transaction(signer, node, actions);
+    const auto accepted = submit_transaction(signer, node, actions, answer_doubts({}));
     print("accepted " + text_of(accepted, "id"));
     auto result = Json::object({{"id", text_of(accepted, "id")}});
     if (const Json* warning = accepted.find("warning")) result.set("warning", *warning);

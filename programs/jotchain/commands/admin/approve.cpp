@@ -53,7 +53,7 @@ void approve(const ApproveOptions& options, const std::string& id,
     else if (!signer)
         signer = open_wallet(common, Consent::unlocked_wallet);
     const auto action = base::Json::object({{"action", "approve_change"}, {"change", change.id}});
-    write_actions(*signer, node, {action}, {.force = common.force});
+    write_actions(*signer, node, {action}, {.answers = answer_doubts(common)});
     report_change(node, change.id, "Approved.", common.json);
 }
 
@@ -74,7 +74,7 @@ void add_approve(cli::CommandLine& line) {
                   "the change.")
         .required();
     command.add_flag("--yes", options.yes, kConfirmSwitchHelp);
-    command.add_flag("--force", options.common.force, kForceHelp);
+    add_force_option(command, options.common);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] {
         std::unique_ptr<jose::Signer> signer;

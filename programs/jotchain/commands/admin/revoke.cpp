@@ -43,7 +43,7 @@ void add_revoke(cli::CommandLine& line) {
         .add_text("wallet", options.wallet,
                   "wallet to revoke: its id, or its name if no other wallet has that name")
         .required();
-    command.add_flag("--force", options.common.force, kForceHelp);
+    add_force_option(command, options.common);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { revoke(options); });
 }

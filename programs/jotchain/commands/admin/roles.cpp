@@ -114,7 +114,7 @@ void add_roles(cli::CommandLine& line) {
     command.add_flag("--no-manager", options.no_manager, "let this manager be ordinary staff")
         .excludes(manager);
     command.add_flag("--new-role", options.new_role, "allow roles that no function uses yet");
-    command.add_flag("--force", options.common.force, kForceHelp);
+    add_force_option(command, options.common);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { set_roles(options); });
 }

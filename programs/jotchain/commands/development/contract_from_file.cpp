@@ -93,7 +93,7 @@ class ProposalCommand {
         survey_sheets();
         check_record_options(options_.records, choices_, surveys_);
         for (const auto ask : {ask_about_headers, ask_about_ranges, ask_about_headers,
-                               ask_about_odd_rows, ask_about_siblings})
+                               ask_about_odd_rows, ask_about_layouts, ask_about_siblings})
             if (is_at_terminal() && ask(surveys_, choices_)) survey_sheets();
         if (!options_.add_to.empty()) {
             const auto asked = options_.common.node();

@@ -144,6 +144,8 @@ void add_contract_new(cli::CommandLine& line) {
                      "rows that begin a further table; without a header, it has the one above");
     command.add_list("--headings ROWS", from.records.headings,
                      "rows whose texts become a column of the records below them");
+    command.add_list("--stack ANSWER", from.records.stacks,
+                     "yes if lists with the same headings become one table, and otherwise no");
     command.add_list("--join SHEET", from.records.joined,
                      "sheet that becomes one table with those that have the same columns");
     command.add_flag("--yes", from.yes,

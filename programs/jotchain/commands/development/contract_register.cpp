@@ -143,8 +143,6 @@ void register_as_unit(const ContractRegisterOptions& options, const Source& sour
         print(contract.heading);
         for (const auto& sentence : contract.difference.sentences) print("  " + sentence.text);
     }
-    for (const auto& warning : describe_unconverted(node, contract))
-        print_error("warning: " + warning);
     const auto outdated = find_changed_formulas(node, contract);
     submit_actions(common, *signer, upload_contract(node, *signer, source, contract));
     for (const auto& name : outdated)
@@ -231,6 +229,7 @@ void add_contract_register(cli::CommandLine& line) {
                      "could no longer use them");
     command.add_flag("--other-readers", options.has_other_readers,
                      "register it although your wallet or the node's cannot get all its roles");
+    add_force_option(command, options.common);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] {
         register_source(options, compile_file_or_template(options.file, options.common));

@@ -36,12 +36,11 @@ void add_contract_retire(cli::CommandLine& line) {
          .summary = "Retire all actions of a contract.",
          .details =
              "Only admins can do this. Its records stay. A higher version brings the contract "
-             "back, and another contract can take over its names. "
-             "Meanwhile nobody can erase its private values. To erase them first, retire the "
-             "register in the web application.",
+             "back, and another contract can take over its names.",
          .example = "jotchain contract retire library"});
     auto& options = command.make_options<ContractRetireOptions>();
     command.add_text("name", options.name, "name of the contract").required();
+    add_force_option(command, options.common);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { submit_retirement(options); });
 }

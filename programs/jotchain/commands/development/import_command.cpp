@@ -12,6 +12,7 @@
 #include "programs/jotchain/commands/records/import_report.hpp"
 #include "registers/parser/parser.hpp"
 #include "tables/import_file.hpp"
+#include "tables/layout/stacked_lists.hpp"
 #include "tables/layout/table_selection.hpp"
 
 namespace programs {
@@ -57,7 +58,8 @@ std::string write_import_command(const ImportedTable& table, const design::Propo
     const auto add = [&command](const char* option, const std::string& value) {
         if (!value.empty()) command += fmt::format(" --{} {}", option, quote_option_value(value));
     };
-    if (table.needs_sheet) add("sheet", unguided.sheet);
+    if (table.needs_sheet || unguided.sheet.contains(tables::kStackMark))
+        add("sheet", unguided.sheet);
     add("encoding", unguided.encoding);
     add("date-order", unguided.date_order);
     add("decimal-mark", unguided.decimal_mark);

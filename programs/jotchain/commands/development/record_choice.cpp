@@ -132,6 +132,10 @@ void apply_record_options(const RecordOptions& options, design::Choices& choices
     apply_to_sheets(options.headings, choices, [](auto& sheet, const auto& value) {
         sheet.headings.merge(tables::parse_row_list("headings", value));
     });
+    apply_to_sheets(options.stacks, choices, [](auto& sheet, const auto& value) {
+        if (value != "yes" && value != "no") throw client::UsageError{"--stack needs yes or no."};
+        sheet.stacks_lists = value == "yes";
+    });
 }
 
 void check_record_options(const RecordOptions& options, const design::Choices& choices,
@@ -151,6 +155,7 @@ void check_record_options(const RecordOptions& options, const design::Choices& c
     check_named_tables("keep-rows", options.kept_rows, needs_name, surveys);
     check_named_tables("omit-rows", options.omitted_rows, needs_name, surveys);
     check_named_tables("new-table", options.new_tables, needs_name, surveys);
+    check_named_tables("stack", options.stacks, false, surveys);
     check_named_tables("headings", options.headings, needs_name, surveys);
     for (const auto& survey : surveys)
         if ((!survey.is_left_out || survey.is_joined_part) &&
@@ -187,6 +192,27 @@ bool ask_about_ranges(const std::vector<design::SheetSurvey>& surveys, design::C
     });
 }
 
+bool ask_about_layouts(const std::vector<design::SheetSurvey>& surveys, design::Choices& choices) {
+    const auto ask_to_stack = [&](const auto& survey, const auto& question) {
+        design::choose_block(choices, survey.name).stacks_lists =
+            ask_yes(fmt::format("{}The headings repeat. Make one table of these {} lists?",
+                                survey.sheet.empty() ? "" : survey.sheet + ": ",
+                                client::number_of(question.remark.params, "count")),
+                    "nothing was written", "In a script, pass --stack yes or --stack no.");
+    };
+    const auto ask_to_keep = [&](const auto& survey, const auto& question) {
+        const auto& [value, cells] = question.choices[0];
+        const int row = std::stoi(value);
+        print_error(show_row(survey, row, cells));
+        const bool is_record =
+            ask_yes("The row alone turns several columns into texts. Is it a record?",
+                    "nothing was written", "In a script, pass --keep-rows or --omit-rows.");
+        auto& chosen = design::choose_block(choices, survey.name);
+        (is_record ? chosen.kept_rows : chosen.omitted_rows).insert(row);
+    };
+    return ask_each(surveys, "stack", ask_to_stack) || ask_each(surveys, "omit-rows", ask_to_keep);
+}
+
 bool ask_about_siblings(const std::vector<design::SheetSurvey>& surveys, design::Choices& choices) {
     return ask_each(surveys, "join", [&](const auto& survey, const auto& question) {
         if (survey.is_joined_part) return;
@@ -218,7 +244,8 @@ std::vector<tables::Question> name_sheet_in(std::vector<tables::Question> questi
                                             const std::string& sheet) {
     for (auto& question : questions)
         for (auto& choice : question.choices)
-            if (question.option == "header-row" && !sheet.empty())
+            if (!sheet.empty() && (question.option == "header-row" || question.option == "stack" ||
+                                   question.option == "omit-rows"))
                 choice.value = sheet + '=' + choice.value;
     return questions;
 }

@@ -17,6 +17,7 @@ struct RecordOptions {
     std::vector<std::string> omitted_rows;
     std::vector<std::string> new_tables;
     std::vector<std::string> headings;
+    std::vector<std::string> stacks;
 };
 
 /// Throws UsageError.
@@ -28,6 +29,7 @@ void check_record_options(const RecordOptions& options, const design::Choices& c
 /// They ask at the terminal, and return true if they may have changed the choices.
 bool ask_about_headers(const std::vector<design::SheetSurvey>& surveys, design::Choices& choices);
 bool ask_about_ranges(const std::vector<design::SheetSurvey>& surveys, design::Choices& choices);
+bool ask_about_layouts(const std::vector<design::SheetSurvey>& surveys, design::Choices& choices);
 bool ask_about_siblings(const std::vector<design::SheetSurvey>& surveys, design::Choices& choices);
 bool ask_about_odd_rows(const std::vector<design::SheetSurvey>& surveys, design::Choices& choices);
 

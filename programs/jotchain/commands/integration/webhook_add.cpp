@@ -38,10 +38,12 @@ std::set<std::string> split_names(const std::vector<std::string>& lists) {
 }
 
 /// A mistyped name would deliver nothing, and never fail.
-void warn_of_unknown_names(const Node& node, const api::ChangeFilter& filter) {
+void refuse_unknown_names(const Node& node, const api::ChangeFilter& filter) {
     const auto check = [&](const char* kind, const std::string& name, const std::string& path) {
         if (is_absent(node.send_with_retries("GET", path)))
-            print_error(fmt::format("warning: The network has no {} called {} yet.", kind, name));
+            throw RefusedError{fmt::format("The network has no {} called {}. Correct the name, or "
+                                           "add the webhook after its contract.",
+                                           kind, name)};
     };
     for (const auto& name : filter.actions)
         if (!ledger::find_protocol_action(name)) check("action", name, "/v1/functions/" + name);
@@ -70,7 +72,7 @@ void create_webhook(const WebhookAddOptions& options) {
     if (const auto mistake = api::find_mistake(filter)) throw UsageError{*mistake};
     const webhooks::Webhook webhook{options.name, url, webhooks::new_secret(), filter,
                                     read_after_option(home, options.after)};
-    if (const auto node = find_own_node(home)) warn_of_unknown_names(*node, filter);
+    if (const auto node = find_own_node(home)) refuse_unknown_names(*node, filter);
 
     const auto files = open_webhook_files(home);
     const auto names = files.names();

@@ -40,7 +40,7 @@ void add_organisation_leave(cli::CommandLine& line) {
          .example = "jotchain organisation leave alpha"});
     auto& options = command.make_options<OrganisationLeaveOptions>();
     command.add_text("id", options.id, "id of your organisation").required();
-    command.add_flag("--force", options.common.force, kForceHelp);
+    add_force_option(command, options.common);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { submit_departure(options); });
 }

@@ -50,7 +50,7 @@ void add_organisation_suspend(cli::CommandLine& line) {
          .example = "jotchain organisation suspend alpha"});
     auto& options = command.make_options<OrganisationSuspendOptions>();
     command.add_text("id", options.id, "id of the organisation").required();
-    command.add_flag("--force", options.common.force, kForceHelp);
+    add_force_option(command, options.common);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { submit_suspension(options); });
 }

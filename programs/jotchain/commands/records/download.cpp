@@ -9,7 +9,7 @@
 #include "client/client.hpp"
 #include "client/files/file_arguments.hpp"
 #include "client/files/file_transfer.hpp"
-#include "client/identifiers/similar_keys.hpp"
+#include "client/lists/similar_keys.hpp"
 #include "client/private_values.hpp"
 #include "client/records.hpp"
 #include "programs/jotchain/cli/io.hpp"

@@ -195,10 +195,18 @@ void export_records(const TableExportOptions& options) {
     if (options.out.empty() && as_of.time)
         print_error("note: These are the records as of " + as_of.describe() + '.');
     if (options.out.empty() && report.has_private_values) protect_redirected_output();
-    if (options.out.empty()) return write(print_export);
-    tables::write_export_file(options.out, options.force, write);
-    print_error(fmt::format("{} has {} {} as of {}.", options.out, table.size(),
-                            table.size() == 1 ? "record" : "records", as_of.describe()));
+    if (options.out.empty()) {
+        write(print_export);
+    } else {
+        tables::write_export_file(options.out, options.force, write);
+        print_error(fmt::format("{} has {} {} as of {}.", options.out, table.size(),
+                                table.size() == 1 ? "record" : "records", as_of.describe()));
+    }
+    if (table.count_undelivered() > 0)
+        throw RefusedError{fmt::format(
+            "The export is incomplete. Cells that have the mark #not_delivered, because the node "
+            "lacks their values: {}. `jotchain status` shows why.",
+            table.count_undelivered())};
 }
 
 }  // namespace

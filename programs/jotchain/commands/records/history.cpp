@@ -11,7 +11,7 @@
 #include "client/changes/change_log.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
-#include "client/identifiers/similar_keys.hpp"
+#include "client/lists/similar_keys.hpp"
 #include "client/records.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/records/record_changes.hpp"

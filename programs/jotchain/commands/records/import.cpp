@@ -41,10 +41,8 @@ struct TableImportOptions {
     std::string result;
     std::vector<std::string> reasons;  // a list, so that an empty reason differs from none
     ReaderOptions readers;
-    bool only_changes = false;
     bool yes = false;
     bool dry_run = false;
-    bool final = false;
 };
 
 tables::ImportFile read_import_file(const TableImportOptions& options) {
@@ -56,8 +54,8 @@ tables::ImportFile read_import_file(const TableImportOptions& options) {
                                      sheets::kFileBytesMax >> 20)};
     const auto bytes = read_bytes(path, text::kTableLimit);
     try {
-        const auto request =
-            options.only_changes ? tables::request_change_fields : tables::request_import_fields;
+        const auto request = options.settings.asks_before_replacing ? tables::request_change_fields
+                                                                    : tables::request_import_fields;
         return {bytes, request(options.common.node(), options.settings.action), options.choices};
     } catch (const tables::ImportError& error) {
         throw UsageError{path + ": " + error.what()};
@@ -72,6 +70,9 @@ std::string choose_result_path(const TableImportOptions& options, tables::FileFo
             (format.sheets.size() > 1 ? '.' + format.sheet : "") + ".result.csv");
     if (std::error_code ignored; std::filesystem::equivalent(options.file, options.result, ignored))
         throw UsageError{"--result would replace the file that is imported. Choose another name."};
+    if (!is_import_result(options.result))
+        throw UsageError{options.result + " exists, and is not the result of an import. Choose "
+                                          "another name with --result."};
     return options.result;
 }
 
@@ -89,6 +90,7 @@ class ImportCommand {
     void run(jose::Signer& signer) {
         const auto readers = check_readers(signer, options_.settings.action);
         job_.check(signer, make_progress("Checked"));
+        require_answers(job_.ask_about_replaced_values());
         if (!options_.common.json) report_.print_preview();
         if (count_changes() > 0)
             for (const auto& sentence : readers) print_error("note: " + sentence);
@@ -218,7 +220,7 @@ void add_import(cli::CommandLine& line) {
                   "action for each row, or a collection that declares its members")
         .required();
     command.add_flag(
-        "--changes", options.only_changes,
+        "--changes", options.settings.asks_before_replacing,
         "the rows only change records, as those of a bank do; a row without a record is faulty");
     command.add_list("--map COLUMN=FIELD", options.choices.maps,
                      "column whose name is not that of its field; COLUMN= ignores it. Repeat the "
@@ -251,8 +253,12 @@ void add_import(cli::CommandLine& line) {
         "cells of the table, such as A3:D40; each row after the first is then a record");
     command.add_text("--omit-rows ROWS", options.choices.omitted_rows,
                      "rows that are no records, such as 2,8-10");
-    command.add_text("--keep-rows ROWS", options.choices.kept_rows,
-                     "rows that are records, although they look like totals or notes");
+    command.add_text(
+        "--keep-rows ROWS", options.choices.kept_rows,
+        "rows that are right, although they look like totals, notes or damaged records");
+    command.add_flag("--force", options.settings.force,
+                     "also save the rows with doubts. --force=CODE answers only the doubt with the "
+                     "code that the preview names.");
     command.add_text("--headings ROWS", options.choices.headings,
                      "rows whose texts become the column Heading of the records below them");
     command.add_text(
@@ -261,7 +267,7 @@ void add_import(cli::CommandLine& line) {
     command.add_text("--result FILE", options.result,
                      "file for the receipts (default: NAME.result.csv for NAME.csv)");
     command.add_flag("--allow-revert", options.settings.allows_revert,
-                     "also save rows that change a record back to earlier values");
+                     "let the file win against changes and deletions that it does not know");
     command.add_flag("--restore-erased", options.settings.restores_erased,
                      "also save rows that bring back erased values");
     command.add_flag("--add-unnumbered", options.settings.adds_unnumbered,
@@ -272,7 +278,6 @@ void add_import(cli::CommandLine& line) {
     options.readers.add_to(command);
     command.add_flag("--dry-run", options.dry_run, "only show the preview");
     command.add_flag("--yes", options.yes, "do not ask");
-    command.add_flag("--final", options.final, "the command always waits for this").hidden();
     command.add_number("--wait SECONDS", options.settings.wait_seconds, {1, 1'000'000},
                        "maximum time to wait for a block, and for its finality");
     add_common_options(command, options.common, {.node = true, .wallet = true});

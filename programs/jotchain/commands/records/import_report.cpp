@@ -6,11 +6,14 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <filesystem>
 #include <utility>
 
 #include "client/private_values.hpp"
+#include "client/user_files.hpp"
 #include "csv/table.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "registers/cell.hpp"
 #include "tables/registers/public_texts.hpp"
 
 namespace programs {
@@ -42,7 +45,7 @@ std::string describe_column_field(const ArgumentField* field) {
 
 std::string describe_changed_value(const Json& value) {
     if (value.is_null() || value == Json{Json::Array{}}) return "(none)";
-    return has_digests(value) ? "(private)" : base::write_json(value);
+    return registers::has_missing_part(value) ? "(private)" : base::write_json(value);
 }
 
 void print_value_changes(const tables::ImportRow& row) {
@@ -51,11 +54,16 @@ void print_value_changes(const tables::ImportRow& row) {
                           describe_changed_value(before), describe_changed_value(after)));
 }
 
+void print_conflicts(const tables::ImportRow& row) {
+    for (const auto& [member, exported, present, given] : row.conflicts)
+        print(fmt::format("    {}: was {} at the export, is {} now, and {} in your file", member,
+                          describe_changed_value(exported), describe_changed_value(present),
+                          describe_changed_value(given)));
+}
+
 bool shows_warning(const tables::ImportRow& row) {
     if (row.status == tables::RowStatus::unchanged)
-        return std::ranges::any_of(row.warnings, [](const tables::Remark& warning) {
-            return warning.code == "keeps_private" || warning.code == "computed_differs";
-        });
+        return std::ranges::contains(row.warnings, "computed_differs", &tables::Remark::code);
     return !row.warnings.empty() && row.status != tables::RowStatus::faulty;
 }
 
@@ -110,14 +118,22 @@ std::string quote_option_value(const std::string& value) {
     return word + '\'';
 }
 
+bool is_import_result(const std::string& path) {
+    if (!std::filesystem::is_regular_file(path) || std::filesystem::is_empty(path)) return true;
+    const auto start = InputFile{path}.read_piece(64);
+    return start.contains("result") && start.contains("message") && start.contains("transaction");
+}
+
 void require_answers(const std::vector<tables::Question>& questions) {
     std::string messages;
     for (const auto& question : questions) {
         if (!question.is_open()) continue;
         // The messages about columns name them, and one is enough to show what is wrong.
         if (question.option == "map") {
-            if (messages.empty()) messages = question.remark.message + ' ';
-            break;
+            if (messages.empty() || question.remark.code == "replaces_values" ||
+                question.remark.code == "similar_heading")
+                messages += question.remark.message + ' ';
+            continue;
         }
         messages += question.remark.message + ' ';
         print_error("These are the choices for --" + question.option + ':');
@@ -184,6 +200,7 @@ void ImportReport::print_rows(tables::RowStatus status) const {
         print(fmt::format("  row {}: {}{}", row.number, row.note,
                           names_record ? " of " + row.record : ""));
         if (status == tables::RowStatus::corrected) print_value_changes(row);
+        print_conflicts(row);
         ++printed;
     }
 }
@@ -218,7 +235,9 @@ Json ImportReport::to_json() const {
         warnings.push_back(Json::object({{"message", remark.message}, {"row", row}}));
     for (const auto& row : job_.rows()) {
         if (row.status == tables::RowStatus::faulty)
-            faults.push_back(Json::object({{"message", row.note}, {"row", row.number}}));
+            faults.push_back(Json::object({{"code", row.fault ? row.fault->code : "refused"},
+                                           {"message", row.note},
+                                           {"row", row.number}}));
         if (shows_warning(row))
             warnings.push_back(
                 Json::object({{"message", join_warnings(row)}, {"row", row.number}}));

@@ -69,8 +69,9 @@ void resubmit(const ResubmitOptions& options) {
     };
     for (const auto& id : ids)
         attempt(id, [&] {
-            submitted.emplace_back(
-                id, submit_again(common.node(), *signer, id, !options.ids.empty(), sent));
+            submitted.emplace_back(id,
+                                   submit_again(common.node(), *signer, id, !options.ids.empty(),
+                                                sent, answer_doubts(options.common)));
         });
     for (const auto& pair : submitted)
         attempt(pair.first, [&] { print_block_of(common, node, pair.first, pair.second); });
@@ -94,6 +95,7 @@ void add_resubmit(cli::CommandLine& line) {
     auto& options = command.make_options<ResubmitOptions>();
     command.add_list("id", options.ids,
                      "ids of the transactions (default: all of the wallet that need no check)");
+    add_force_option(command, options.common);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { resubmit(options); });
 }

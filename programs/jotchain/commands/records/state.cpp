@@ -4,7 +4,7 @@
 #include "base/percent.hpp"
 #include "cli/common_options.hpp"
 #include "client/errors.hpp"
-#include "client/identifiers/similar_keys.hpp"
+#include "client/lists/similar_keys.hpp"
 #include "client/node.hpp"
 #include "client/private_values.hpp"
 #include "client/records.hpp"

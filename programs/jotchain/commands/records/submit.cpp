@@ -2,17 +2,21 @@
 #include <algorithm>
 #include <optional>
 
+#include "api/admission/doubts.hpp"
+#include "base/loose_json.hpp"
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/files/attempt_log.hpp"
 #include "client/files/file_arguments.hpp"
+#include "client/organisations/value_readers.hpp"
 #include "client/private_values.hpp"
 #include "client/sealing.hpp"
-#include "client/submitting/erasure_effects.hpp"
+#include "client/sign_in.hpp"
 #include "client/submitting/open_outcomes.hpp"
 #include "client/submitting/repeated_values.hpp"
 #include "client/submitting/transaction_list.hpp"
+#include "client/submitting/unnamed_columns.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "ledger/actions.hpp"
@@ -78,7 +82,15 @@ void print_planned_change(const Json& planned, const std::vector<contract::Discl
     change.print_members();
 }
 
-/// Signs no transaction, and gives the node only the digests of private values.
+void refuse_open_doubts(const cli::CommonOptions& common, Json::Array doubts) {
+    const auto force = api::Force::parse(answer_doubts(common).force).value();
+    std::erase_if(doubts, [&](const Json& doubt) { return force.answers(text_of(doubt, "code")); });
+    if (doubts.empty()) return;
+    std::string text = "The transaction would be refused: ";
+    for (const Json& doubt : doubts) text += text_of(doubt, "message") + ' ';
+    throw RefusedError{text + advise_force(Json::object({{"doubts", doubts}}))};
+}
+
 void show_dry_run(const cli::CommonOptions& common, jose::Signer& signer,
                   std::vector<Json> actions) {
     const auto& node = common.node();
@@ -86,9 +98,21 @@ void show_dry_run(const cli::CommonOptions& common, jose::Signer& signer,
     omit_repeated_values(node, signer, actions);
     seal_actions(node, actions, given);
     const auto key = base::text(signer.key().id());
-    const auto request = Json::object({{"actions", actions}, {"wallet", key}});
-    const auto result = node.post("/v1/dry-run", base::write_json(request));
+    Json::Array disclosures;
+    for (const auto& one : given) disclosures.emplace_back(one.text);
+    if (!given.empty()) check_receiving_node(node, node.get("/v1/wallets/" + key), actions);
+    const auto request =
+        Json::object({{"actions", actions}, {"disclosures", disclosures}, {"wallet", key}});
+    // Only a reader learns that a reason names a private value.
+    const auto result =
+        std::ranges::any_of(actions,
+                            [](const Json& action) {
+                                return !base::loose::text_or_empty(action, "reason").empty();
+                            })
+            ? sign_in(node, "private", &signer).post("/v1/dry-run", request)
+            : node.post("/v1/dry-run", base::write_json(request));
     if (common.json) print_json(result);
+    refuse_open_doubts(common, list_of(result, "doubts"));
     if (flag_of(result, "needs_approval"))
         return print_error("note: The actions would be proposed, and other admins must approve "
                            "them. Nothing was submitted.");
@@ -116,10 +140,6 @@ void submit(const SubmitOptions& options) {
     // If there is no node, do not ask for the passphrase.
     const auto& node = options.common.node();
     if (!options.verbatim) transactions.normalise(node);
-    transactions.edit([&](const Json::Array& actions) {
-        for (const auto& effects : describe_erasure_effects(node, actions))
-            print_error("note: " + effects);
-    });
     const auto signer = open_wallet(options.common);
     transactions.edit([&](Json::Array& actions) {
         if (update) {
@@ -128,6 +148,8 @@ void submit(const SubmitOptions& options) {
             // The readers that the user names replace those of the old values.
             if (!options.readers.choice().further.empty())
                 actions.front().erase(contract::kReadersArgument);
+        } else {
+            keep_unnamed_columns(node, actions);
         }
         for (const auto& sentence :
              choose_readers(node, *signer, options.readers.choice(), actions))
@@ -201,7 +223,7 @@ void add_submit(cli::CommandLine& line) {
                        "maximum time to wait for the block");
     command.add_number("--wait-final SECONDS", options.wait.final_seconds, kSeconds,
                        "maximum time to wait until the block is final");
-    command.add_flag("--force", options.common.force, kForceHelp);
+    add_force_option(command, options.common);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { submit(options); });
 }

@@ -32,6 +32,7 @@ struct TotalsOptions {
     std::string of;
     ZoneOption zone;
     std::string time_zone;
+    bool accepts_part = false;
 };
 
 using TotalsRows = std::vector<std::vector<std::string>>;
@@ -100,6 +101,18 @@ void print_totals(const Json& answer, const std::string& group,
                             name, lacking, lacking == 1 ? "value" : "values"));
 }
 
+/// Erased values do not count, because they are missing for every reader.
+bool lacks_values(const Json& answer) {
+    namespace loose = base::loose;
+    const auto lacks = [](const Json& part) { return loose::number_or(part, "lacking", 0) > 0; };
+    return loose::number_or(answer, "undecided", 0) >
+               loose::number_or(answer, "undecided_erased", 0) ||
+           std::ranges::any_of(members_of(member_of(answer, "members")), lacks,
+                               &base::JsonMember::value) ||
+           std::ranges::any_of(loose::items_or_none(loose::member_or_null(answer, "groups")),
+                               lacks);
+}
+
 void show_totals(const TotalsOptions& options) {
     const auto& node = options.common.node();
     auto selection = options.selection;
@@ -122,6 +135,11 @@ void show_totals(const TotalsOptions& options) {
     if (!options.time_zone.empty())
         parameters += "&time_zone=" + base::percent_encode(options.time_zone);
     const auto answer = reader.read_totals(selection, parameters);
+    if (lacks_values(answer) && !options.accepts_part)
+        throw RefusedError{"The totals would be wrong, because they need private values that you "
+                           "cannot read here. " +
+                           (reader.note().empty() ? "" : reader.note() + ' ') +
+                           "To get the totals of the other values, pass --partial."};
     if (options.common.json)
         print_json(answer);
     else
@@ -139,8 +157,7 @@ void add_totals(cli::CommandLine& line) {
         {.name = "totals",
          .summary = "Count and add up records, also in groups.",
          .details = "Sums are exact. A mean has the decimals of its member, but at least 2, and "
-                    "halves are rounded away from zero. Private values count if you may read them, "
-                    "and a warning says how many are left out.",
+                    "halves are rounded away from zero. Private values count if you may read them.",
          .example = "jotchain totals fees --group month:due --of amount --where state=open"});
     auto& options = command.make_options<TotalsOptions>();
     command.add_text("collection", options.collection, "for example fees").required();
@@ -155,6 +172,8 @@ void add_totals(cli::CommandLine& line) {
                          ". You can repeat the option.");
     command.add_text("--view NAME", options.selection.view,
                      "only the records of this view of the contract, with its groups and columns");
+    command.add_flag("--partial", options.accepts_part,
+                     "accept totals that lack values which you cannot read");
     options.zone.add_to(command);
     add_zone_of_groups(command, options.time_zone);
     add_common_options(command, options.common, {.node = true, .wallet = true});

@@ -214,7 +214,7 @@ void add_wallet_set_key(cli::CommandLine& line) {
                   "new recovery sheet. Start the node again afterwards.")
         .needs(file)
         .excludes(other);
-    command.add_flag("--force", options.common.force, kForceHelp);
+    add_force_option(command, options.common);
     add_sheet_options(command, options.sheet);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { set_key(options); });

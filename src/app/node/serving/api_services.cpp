@@ -19,12 +19,14 @@ namespace node {
 
 ApiServices::ApiServices(const std::string& home, std::int64_t rate, mail::MailService* daily_mail,
                          const client::Clock& clock, const base::Latest<engine::View>& view,
-                         const base::Latest<api::NodeInfo>& info, const logging::Logger& log)
+                         const base::Latest<api::NodeInfo>& info, const api::Guards& guards,
+                         const logging::Logger& log)
     : path_{home + '/' + api::kJoinRequestsFile},
       mail_{daily_mail},
       clock_{clock},
       view_{view},
       info_{info},
+      guards_{guards},
       log_{log},
       join_requests_{load_join_requests(),
                      [this](const std::string& text) { save_join_requests(text); }},
@@ -76,7 +78,8 @@ api::Response ApiServices::answer(api::WorkerRequest what, const api::Request& r
         join_requests_.remove_finished(view->final->state, now);
     const auto list = [&] { return join_requests_.list(tip.state, now); };
     switch (what) {
-        case dry_run: return api::answer_dry_run(request, *view, now, os::random_bytes, cache_);
+        case dry_run:
+            return api::answer_dry_run(request, *view, now, os::random_bytes, cache_, guards_);
         case parse_register: return api::answer_posted_contract(request, tip.state);
         case attention:
             return api::answer_attention(request.query, *view, now, list(), cache_, refusals_,

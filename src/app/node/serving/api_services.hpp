@@ -4,6 +4,7 @@
 #include <mutex>
 
 #include "api/access/join_requests.hpp"
+#include "api/admission/guards.hpp"
 #include "api/contracts/contract_reviews.hpp"
 #include "api/functions/function_catalog.hpp"
 #include "api/records/refusal_search.hpp"
@@ -28,7 +29,8 @@ class ApiServices {
     /// See ApiWorker for `rate`.  `daily_mail` may be null.
     ApiServices(const std::string& home, std::int64_t rate, mail::MailService* daily_mail,
                 const client::Clock& clock, const base::Latest<engine::View>& view,
-                const base::Latest<api::NodeInfo>& info, const logging::Logger& log);
+                const base::Latest<api::NodeInfo>& info, const api::Guards& guards,
+                const logging::Logger& log);
 
     std::shared_ptr<const api::Response> describe(const api::FunctionRequest& request);
     /// Returns at once.  Requires: the table of endpoints allows the request.
@@ -47,6 +49,7 @@ class ApiServices {
     const client::Clock& clock_;
     const base::Latest<engine::View>& view_;
     const base::Latest<api::NodeInfo>& info_;
+    const api::Guards& guards_;
     const logging::Logger& log_;
     std::atomic<std::uint64_t> join_revision_ = 0;
     std::mutex catalog_mutex_;

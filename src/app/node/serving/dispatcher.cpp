@@ -3,12 +3,14 @@
 
 #include <chrono>
 #include <functional>
+#include <future>
 
 #include "api/access/access_log.hpp"
 #include "api/access/audience_headers.hpp"
 #include "api/access/credentials.hpp"
 #include "api/access/outsiders.hpp"
 #include "api/access/same_origin.hpp"
+#include "api/admission/guards.hpp"
 #include "api/handler_checks.hpp"
 #include "api/problems.hpp"
 #include "api/records/entry_search.hpp"
@@ -58,6 +60,24 @@ http::Respond reserve_connection(http::Respond respond) {
     };
 }
 
+/// A query that still waits when the node stops gets no answer, so the wait has an end.
+api::AskReadModel wait_for_answers(read_model::ReadModel* lists) {
+    return [lists](const api::Caller& caller, api::Query query) {
+        const auto answer = std::make_shared<std::promise<api::Response>>();
+        auto future = answer->get_future();
+        api::Request request;
+        request.caller = caller;
+        if (lists != nullptr)
+            lists->ask(request, std::move(query), [answer](api::Response response) {
+                answer->set_value(std::move(response));
+            });
+        if (lists == nullptr ||
+            future.wait_for(std::chrono::seconds{10}) != std::future_status::ready)
+            return api::problem(503, "Service Unavailable");
+        return future.get();
+    };
+}
+
 }  // namespace
 
 struct Dispatcher::Impl {
@@ -81,14 +101,16 @@ struct Dispatcher::Impl {
     SharedResponses responses_to_strangers;  // who may read slowly, and must leave room for staff
     read_log::ReadService reads{options.home, options.read_log_days,
                                 [this] { return options.clock->now(); }, view, log};
-    ApiServices services{options.home, options.rate, options.mail, *options.clock, view, info, log};
+    const api::Guards guards{[this] { return info.get(); }, wait_for_answers(options.lists)};
+    ApiServices services{options.home, options.rate, options.mail, *options.clock,
+                         view,         info,         guards,       log};
     attachments::FileApi files{options.files, is_closed, options.swarm_port};
     TrackerService tracker{files, options.swarm_port};
     // The answer to a submission can arrive after the API has closed.
     std::shared_ptr<TransactionWaits> waits = std::make_shared<TransactionWaits>(
         view, std::bind_front(&attachments::FileApi::is_copying, files));
     EventStreams events{view, info, [this] { return services.join_revision(); }};
-    TableJobs tables{view, std::bind_front(&Impl::dispatch_for_job, this), responses, log};
+    TableJobs tables{view, guards, std::bind_front(&Impl::dispatch_for_job, this), responses, log};
     PlainJobs plain{
         {.home = options.home,
          .clock = *options.clock,
@@ -448,12 +470,14 @@ struct Dispatcher::Impl {
             release(0);
             respond(busy());
         };
+        guards.prepare(token, *view.get());
         api::SubmitBatch batch;
         batch.tokens.push_back(std::move(token));
         options.entries->claim(std::move(batch), send);
     }
 
     void submit_together(api::SubmitBatch batch, const http::Respond& respond) {
+        for (auto& token : batch.tokens) guards.prepare(token, *view.get());
         options.entries->claim(
             std::move(batch), [this, respond](api::SubmitBatch claimed, auto release) {
                 submit_batch(std::move(claimed), queue, respond, has_backups(), std::move(release));

@@ -178,7 +178,8 @@ class TableJobs::Job final : public client::Transport {
 
     api::Response dry_run() {
         const auto now = wall_clock();
-        return api::answer_dry_run(request_, *jobs_.view_.get(), now, os::random_bytes, cache_);
+        return api::answer_dry_run(request_, *jobs_.view_.get(), now, os::random_bytes, cache_,
+                                   jobs_.guards_);
     }
 
     http::Reply dispatch() {
@@ -199,9 +200,13 @@ class TableJobs::Job final : public client::Transport {
     bool is_signed_out_ = false;
 };
 
-TableJobs::TableJobs(const base::Latest<engine::View>& view, http::Handler dispatch,
-                     SharedResponses& responses, const logging::Logger& log)
-    : view_{view}, dispatch_{std::move(dispatch)}, responses_{responses}, log_{log} {}
+TableJobs::TableJobs(const base::Latest<engine::View>& view, const api::Guards& guards,
+                     http::Handler dispatch, SharedResponses& responses, const logging::Logger& log)
+    : view_{view},
+      guards_{guards},
+      dispatch_{std::move(dispatch)},
+      responses_{responses},
+      log_{log} {}
 
 http::UploadDecision TableJobs::accept(api::Request request, const api::TableRequest& what,
                                        std::uint64_t bytes) {

@@ -18,6 +18,7 @@
 #include <stop_token>
 #include <string>
 
+#include "api/admission/guards.hpp"
 #include "api/service_requests.hpp"
 #include "base/latest.hpp"
 #include "engine/view.hpp"
@@ -41,8 +42,8 @@ class TableJobs {
     static constexpr std::size_t kSlots = 3;  // a caller can have one
 
     /// `dispatch` answers a request without charging its caller.
-    TableJobs(const base::Latest<engine::View>& view, http::Handler dispatch,
-              SharedResponses& responses, const logging::Logger& log);
+    TableJobs(const base::Latest<engine::View>& view, const api::Guards& guards,
+              http::Handler dispatch, SharedResponses& responses, const logging::Logger& log);
 
     /// Reserves a slot, which the receiver holds and passes on to its job.  The receiver must not
     /// outlive this object.  Requires: the table of endpoints allows the request.
@@ -61,6 +62,7 @@ class TableJobs {
     void start(std::unique_ptr<Job> job);
 
     const base::Latest<engine::View>& view_;
+    const api::Guards& guards_;
     const http::Handler dispatch_;
     SharedResponses& responses_;
     const logging::Logger& log_;

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/contracts/unerased_values.hpp"
 
-#include <fmt/format.h>
-
-#include <algorithm>
 #include <functional>
 #include <set>
 #include <string>
@@ -12,13 +9,10 @@
 #include "api/records/documents.hpp"
 #include "api/records/list_answers.hpp"
 #include "api/records/record_request.hpp"
-#include "api/status/stop_guard.hpp"
 #include "base/loose_json.hpp"
 #include "ledger/contracts/records.hpp"
 #include "ledger/members.hpp"
 #include "ledger/private_values/index_entries.hpp"
-#include "registers/catalog.hpp"
-#include "registers/parser/parser.hpp"
 
 namespace api {
 
@@ -69,26 +63,14 @@ Response answer_unerased(const MentionQuery& query, Queries& queries, const engi
     return history_response(std::move(list), queries, view);
 }
 
-/// Returns the collections that an action retires, if one of them is closed.
-std::set<std::string> list_guarded_tables(const Json& action, const ledger::State& state) {
-    const auto verb = loose::text_or_empty(action, "action");
-    if (verb != "contract.retire" && verb != "contract.register") return {};
-    const Json next = verb == "contract.retire"
-                          ? action
-                          : payload_of(loose::text_or_empty(action, "token")).value_or(Json{});
-    const auto present = registers::find_register(state, loose::text_or_empty(next, "name"));
-    if (std::ranges::none_of(present->tables, &registers::Table::is_closed)) return {};
-    const auto successor = registers::parse_register(ledger::join_contract(next, state));
-    std::set<std::string> tables;
-    bool has_closed = false;
-    for (const auto& table : present->tables) {
-        if (successor->find_table(table.name) != nullptr) continue;
-        // The index only shares the reasons of other records.
-        if (!table.is_hidden) tables.insert(table.name);
-        has_closed = has_closed || table.is_closed();
-    }
-    if (!has_closed) tables.clear();
-    return tables;
+}  // namespace
+
+Outcome list_unerased(const NodeRequest& request) {
+    ListParameters parameters{request.http.query};
+    const MentionQuery query{.collection = request.path.at("collection"),
+                             .after = parameters.take_number("after", 0, INT64_MAX).value_or(0),
+                             .takes_all = true};
+    return query_collection(request, parameters, false, std::bind_front(answer_unerased, query));
 }
 
 /// It reads the whole index, so it needs no read model and no old blocks.
@@ -103,36 +85,6 @@ std::optional<std::string> find_unerased_table(const std::set<std::string>& tabl
         if (ids.size() < kValuesPerRound) return std::nullopt;
         from = ids.back();
     }
-}
-
-}  // namespace
-
-Outcome list_unerased(const NodeRequest& request) {
-    ListParameters parameters{request.http.query};
-    const MentionQuery query{.collection = request.path.at("collection"),
-                             .after = parameters.take_number("after", 0, INT64_MAX).value_or(0),
-                             .takes_all = true};
-    return query_collection(request, parameters, false, std::bind_front(answer_unerased, query));
-}
-
-std::optional<Response> refuse_early_retirement(const ledger::Transaction& tx,
-                                                const engine::View& view) {
-    const auto& state = view.tip->state;
-    std::set<std::string> tables;
-    for (const Json& action : unwrap_changes(tx.actions, state, view.now))
-        tables.merge(list_guarded_tables(action, state));
-    if (tables.empty()) return std::nullopt;
-    // Only an admin may cause the search.  The rules refuse everybody else.
-    const auto sender = find_signer(tx, state);
-    if (!sender || !sender->has_role("admin")) return std::nullopt;
-    const auto table = find_unerased_table(tables, *view.tip);
-    if (!table) return std::nullopt;
-    return problem(
-        kValuesUnerased,
-        fmt::format(
-            "The table {} still has private values, which nobody could erase after its retirement. "
-            "Open the table in the web application, and continue the retirement there.",
-            *table));
 }
 
 }  // namespace api

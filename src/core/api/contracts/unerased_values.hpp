@@ -1,21 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
-// No action can erase the private values of a retired table.  The node lists the records that still
-// have some, and takes the retirement of a closed table only when none is left.
-//
-// A table that was never closed can be retired with its values, as an archive.
+// No action can erase the private values of a retired table, so the node finds those that are left.
 #pragma once
 #include <optional>
+#include <set>
+#include <string>
 
 #include "api/endpoints.hpp"
-#include "ledger/tx.hpp"
 
 namespace api {
 
 /// GET /v1/unerased/{collection}
 Outcome list_unerased(const NodeRequest& request);
 
-/// Returns `values_unerased` if the transaction makes, proposes or approves such a retirement.
-std::optional<Response> refuse_early_retirement(const ledger::Transaction& tx,
-                                                const engine::View& view);
+/// Returns one of the tables in which a record has or keeps a private value.
+std::optional<std::string> find_unerased_table(const std::set<std::string>& tables,
+                                               const chain::ValidBlock& tip);
 
 }  // namespace api

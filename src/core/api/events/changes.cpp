@@ -10,6 +10,7 @@
 #include "api/handler_checks.hpp"
 #include "api/json_response.hpp"
 #include "api/problems.hpp"
+#include "api/records/lists.hpp"
 #include "api/records/old_blocks.hpp"
 #include "ledger/tx.hpp"
 
@@ -200,6 +201,8 @@ Response list_changes(const chain::ValidBlock& tip, std::string_view query) {
         return add_change_parameter(request, name, value, tip.finality.final);
     });
     if (mistake || (mistake = find_mistake(request.filter))) return bad_request(*mistake);
+    for (const auto& name : request.filter.collections)
+        if (auto refusal = refuse_unknown_collection(name, tip.state)) return std::move(*refusal);
     auto page = read_changes(tip, request.after, request.filter, request.limit);
     if (!page) return problem(kUnknownPosition, page.error());
     Json::Array changes;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "api/admission/guards.hpp"
 #include "api/batch_limits.hpp"
 #include "api/functions/functions.hpp"
 #include "api/json_response.hpp"
@@ -37,13 +38,16 @@ constexpr std::size_t kDryRunRecordBytesMax = 4 << 20;
 class DryRun {
   public:
     DryRun(const engine::View& view, base::Time now, const ledger::Wallet& wallet,
-           const RandomBytes& random_bytes, ledger::ValidationCache& cache)
+           const RandomBytes& random_bytes, ledger::ValidationCache& cache, Guards::Trial& trial,
+           std::vector<contract::Disclosure> disclosures)
         : view_{view},
           tip_{*view.tip},
           context_{chain::next_block_context(tip_, now)},
           wallet_{wallet},
           random_bytes_{random_bytes},
-          cache_{cache} {}
+          cache_{cache},
+          trial_{trial},
+          disclosures_{std::move(disclosures)} {}
 
     Response run_together(const Json::Array& actions) {
         run_transaction(actions, 0);
@@ -75,13 +79,19 @@ class DryRun {
     }
 
     /// Returns an item of `results`.  `first` is the index of the first action in the request.
-    Json run_transaction(const Json::Array& actions, int first) {
+    Json run_transaction(Json::Array actions, int first) {
         ledger::Overlay changes{&state_};
         auto receipt = seal_and_try(actions, changes);
-        if (!receipt) return report_rule(receipt.error(), actions, first);
+        if (!receipt) {
+            if (receipt.fault() == Fault::needs_approval) add_doubts(actions, nullptr, first);
+            return report_rule(receipt.error(), actions, first);
+        }
         gas_ += receipt->gas;
         auto result = Json::object({{"gas", receipt->gas}, {"status", "applied"}});
         result.set("changes", describe_changes(receipt->changes, state_));
+        if (receipt->status == contract::Status::applied)
+            if (auto doubts = add_doubts(actions, &*receipt, first); !doubts.empty())
+                result.set("doubts", std::move(doubts));
         state_.apply(changes.diff());
         if (!is_brief_) add_to_summary(*receipt, first);
         if (receipt->status == contract::Status::applied) return result;
@@ -97,6 +107,16 @@ class DryRun {
         return result;
     }
 
+    Json::Array add_doubts(const Json::Array& actions, const ledger::Receipt* receipt, int first) {
+        Json::Array added;
+        for (auto& doubt : trial_.check(actions, receipt, state_, disclosures_)) {
+            if (doubt.action) *doubt.action += static_cast<std::size_t>(first);
+            added.push_back(doubt.to_json());
+        }
+        doubts_.append_range(added);
+        return added;
+    }
+
     void add_to_summary(const ledger::Receipt& receipt, int first) {
         for (const auto& [key, text] : receipt.changes) changes_[key] = text;
         for (const auto& event : receipt.events)
@@ -104,16 +124,17 @@ class DryRun {
                 {{"action", first + event.action}, {"data", event.data}, {"text", event.text}}));
     }
 
-    base::RuleResult<ledger::Receipt> seal_and_try(Json::Array actions, ledger::Overlay& changes) {
+    base::RuleResult<ledger::Receipt> seal_and_try(Json::Array& actions, ledger::Overlay& changes) {
         for (Json& action : actions) {
             const auto function = ledger::find_function(tip_.state, name_of(action), cache_);
             if (function == nullptr) continue;
             std::vector<contract::Disclosure> values;
-            auto sealed = contract::seal(function->params.document(), std::move(action),
-                                         random_bytes_, values);
+            auto sealed =
+                contract::seal(function->params.document(), action, random_bytes_, values);
             if (!sealed) return sealed.error();
             action = std::move(*sealed);
-            if (values.empty()) continue;
+            if (values.empty() && !has_given_values_) continue;
+            disclosures_.append_range(values);
             const auto valid = check_receiving_node(action, *function, wallet_, view_);
             if (valid) continue;
             if (valid.fault() == Fault::wrong_organisation) is_wrong_node_ = true;
@@ -175,6 +196,7 @@ class DryRun {
         answer.set("changes", describe_changes(changes_, tip_.state));
         if (record_bytes_ > kDryRunRecordBytesMax)
             return refuse_size("The changed records are too large for one answer.");
+        answer.set("doubts", std::move(doubts_));
         answer.set("events", std::move(events_));
         answer.set("gas", gas_);
         answer.set("height", tip_.height().value);
@@ -190,6 +212,10 @@ class DryRun {
     const ledger::Wallet& wallet_;
     const RandomBytes& random_bytes_;
     ledger::ValidationCache& cache_;
+    Guards::Trial& trial_;
+    std::vector<contract::Disclosure> disclosures_;
+    const bool has_given_values_ = !disclosures_.empty();
+    Json::Array doubts_;
     ledger::Overlay state_{&tip_.state};
     ledger::RecordDiff changes_;          // as in `state_`, without the wallet's `seq`
     std::map<std::string, bool> hidden_;  // by collection
@@ -203,13 +229,26 @@ class DryRun {
 };
 
 bool is_dry_run_body(const Json& body) {
-    if (!base::has_members(body, {"actions", "wallet"}, {"each"})) return false;
+    if (!base::has_members(body, {"actions", "wallet"}, {"disclosures", "each"})) return false;
     if (const Json* each = body.find("each"); each && !each->boolean()) return false;
     const auto* actions = body.find("actions")->array();
     return body.find("wallet")->string() && actions && !actions->empty() &&
            std::ranges::all_of(*actions, [](const Json& action) {
                return action.find("action") && action.find("action")->string();
            });
+}
+
+base::RuleResult<std::vector<contract::Disclosure>> parse_given_disclosures(const Json& body) {
+    std::vector<contract::Disclosure> disclosures;
+    const Json* given = body.find("disclosures");
+    if (given == nullptr) return disclosures;
+    if (given->array() == nullptr) return Fault::bad_disclosure;
+    for (const Json& text : *given->array()) {
+        auto parsed = contract::parse_disclosure(text.string() != nullptr ? *text.string() : "");
+        if (!parsed) return parsed.error();
+        disclosures.push_back(std::move(*parsed));
+    }
+    return disclosures;
 }
 
 }  // namespace
@@ -239,7 +278,8 @@ base::RuleResult<void> check_receiving_node(const Json& action, const contract::
 }
 
 Response answer_dry_run(const Request& request, const engine::View& view, base::Time now,
-                        const RandomBytes& random_bytes, ledger::ValidationCache& cache) {
+                        const RandomBytes& random_bytes, ledger::ValidationCache& cache,
+                        const Guards& guards) {
     ListParameters parameters{request.query};
     const bool is_brief = parameters.take_flag("brief");
     if (auto refusal = parameters.refuse()) return std::move(*refusal);
@@ -248,7 +288,7 @@ Response answer_dry_run(const Request& request, const engine::View& view, base::
     if (!is_dry_run_body(*json))
         return problem(400, "Bad Request",
                        R"(The body must be {"wallet":ID,"actions":[{"action":NAME,…},…]}. )"
-                       R"(It can also have "each":true.)");
+                       R"(It can also have "each":true and "disclosures".)");
     const auto& actions = *json->find("actions")->array();
     const bool is_each = json->find("each") != nullptr && *json->find("each")->boolean();
     const auto actions_max = is_each ? kSeparateActionsMax : ledger::kActionsMax;
@@ -259,7 +299,10 @@ Response answer_dry_run(const Request& request, const engine::View& view, base::
                            ". Split the list.");
     const auto wallet = find_named_wallet(view.tip->state, *json->find("wallet")->string());
     if (!wallet) return refused(wallet.error());
-    DryRun run{view, now, *wallet, random_bytes, cache};
+    auto disclosures = parse_given_disclosures(*json);
+    if (!disclosures) return refused(disclosures.error());
+    Guards::Trial trial{guards, view, request.caller, *wallet, actions};
+    DryRun run{view, now, *wallet, random_bytes, cache, trial, std::move(*disclosures)};
     return is_each ? run.run_each(actions, is_brief) : run.run_together(actions);
 }
 

@@ -2,7 +2,8 @@
 // A dry run says what a transaction would do in the next block.  It builds the real token with a
 // signature of zeros and gives it to the ledger, so rules and gas are those of a real transaction.
 //
-// Anyone may name any wallet.  This reveals nothing, because contracts see only public records.
+// Anyone may name any wallet.  This reveals nothing, because contracts see only public records,
+// and guards only what the caller may read.
 #pragma once
 #include <functional>
 #include <string>
@@ -16,6 +17,8 @@ struct View;
 }
 
 namespace api {
+
+class Guards;
 
 /// Finds a wallet by its id, or by the thumbprint of its current key.
 base::RuleResult<ledger::Wallet> find_named_wallet(const ledger::State& state,
@@ -37,6 +40,7 @@ using RandomBytes = std::function<std::string(std::size_t)>;
 
 /// Answers POST /v1/dry-run.  `random_bytes` makes the salts for private values.
 Response answer_dry_run(const Request& request, const engine::View& view, base::Time now,
-                        const RandomBytes& random_bytes, ledger::ValidationCache& cache);
+                        const RandomBytes& random_bytes, ledger::ValidationCache& cache,
+                        const Guards& guards);
 
 }  // namespace api

@@ -5,7 +5,7 @@
 
 namespace api {
 
-/// Answers which identifiers a column gets next, and which of the given ones may be mistyped.
-Outcome check_identifiers(const NodeRequest& request);
+/// Answers which identifiers a column gets next.
+Outcome list_next_identifiers(const NodeRequest& request);
 
 }  // namespace api

@@ -14,6 +14,7 @@
 #include "api/problems.hpp"
 #include "api/request.hpp"
 #include "engine/view.hpp"
+#include "lang/utc_offset.hpp"
 #include "private_data/opened_values.hpp"
 #include "registers/cell_history.hpp"
 #include "registers/condition.hpp"
@@ -64,6 +65,10 @@ struct RecordQuery {
     std::string caller = {};           // only the same one can continue after a private value
     registers::Conditions links = {};  // about other records; see `is_link`
     bool with_following = false;
+    /// The zone of the days and times in `search` and `filters`.  The offset counts if the node
+    /// knows no zone of this name.
+    std::string time_zone = {};
+    lang::UtcOffset utc_offset = {};
 };
 
 /// Counts the records about which a filter or a search cannot decide.

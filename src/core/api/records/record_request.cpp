@@ -138,7 +138,10 @@ std::optional<Response> complete_query(RecordRequest& request, const registers::
                                        Queries& queries, const engine::View& node,
                                        PrivateReader* reader) {
     auto& query = request.query;
-    query.today = request.today.value_or(node.now.seconds / contract::kSecondsPerDay);
+    const auto owner = registers::find_owning_register(queries.block().state, query.collection);
+    query.today = request.today.value_or(owner->utc_offset.day_of(node.now));
+    query.time_zone = owner->time_zone;
+    query.utc_offset = request.zone.value_or(owner->utc_offset);
     if (reader != nullptr)
         if (auto refusal = refuse_unreadable_columns(request, description, reader->rights()))
             return refusal;
@@ -150,9 +153,7 @@ std::optional<Response> complete_query(RecordRequest& request, const registers::
     query.descending = sort.starts_with('-');
     query.sort = sort.substr(query.descending ? 1 : 0);
     grant_rights(query, reader);
-    if (request.caller.reads && is_arranged_by_choice(query, description,
-                                                      *registers::find_owning_register(
-                                                          queries.block().state, query.collection)))
+    if (request.caller.reads && is_arranged_by_choice(query, description, *owner))
         request.caller.reads->omit_keys();
     if (reader != nullptr || request.reads_linked)
         query.find_reader = LinkedReaders{node, queries, request.caller, request.person,

@@ -5,6 +5,7 @@
 #include <map>
 #include <ranges>
 
+#include "api/admission/stop_guard.hpp"
 #include "api/functions/dry_run.hpp"
 #include "api/functions/functions.hpp"
 #include "api/json_response.hpp"
@@ -14,7 +15,6 @@
 #include "api/respond.hpp"
 #include "api/status/change_warnings.hpp"
 #include "api/status/protocol_switch.hpp"
-#include "api/status/stop_guard.hpp"
 #include "chain/next_block.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/members.hpp"

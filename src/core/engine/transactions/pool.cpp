@@ -242,7 +242,8 @@ Pool::Outcome Pool::insert(std::string_view token, const base::EntryId& id, base
     const auto tx = ledger::verify_tx(token, id, tip_->state, cache);
     if (!tx) return tx.error();
     if (is_pending) {
-        if (const auto allowed = condition(**tx, {}); !allowed) return allowed.error();
+        if (const auto allowed = condition({**tx, {}, nullptr, *state_}); !allowed)
+            return allowed.error();
         return Admission{id, false};
     }
     const auto sender = cache.wallets.find_by_key(tip_->state, (*tx)->jws.kid);
@@ -288,7 +289,7 @@ Pool::Outcome Pool::insert(std::string_view token, const base::EntryId& id, base
     ledger::DigestIndex digests;
     digests.apply(id, receipt->digests, now);
     if (condition)
-        if (const auto allowed = condition(**tx, digests); !allowed) {
+        if (const auto allowed = condition({**tx, digests, &*receipt, *state_}); !allowed) {
             failed_.charge(account, receipt->gas, now);
             return allowed.error();
         }

@@ -81,9 +81,15 @@ class Pool {
     /// If a contract refuses the transaction, the outcome is the receipt.  A transaction that is
     /// refused leaves no trace in the pool.
     using Outcome = std::variant<Admission, ledger::Receipt, base::Refusal>;
-    /// A further condition for a valid transaction, which gets the private values that it writes.
-    using Condition = std::function<base::RuleResult<void>(const ledger::Transaction&,
-                                                           const ledger::DigestIndex&)>;
+    /// A valid transaction on its way into the pool.
+    struct Candidate {
+        const ledger::Transaction& tx;
+        const ledger::DigestIndex& written;  // its private values
+        const ledger::Receipt* receipt;      // null if it is pending already
+        const contract::RecordView& before;
+    };
+    /// A further condition for a client's transaction.
+    using Condition = std::function<base::RuleResult<void>(const Candidate&)>;
     Outcome add(std::string_view token, base::Time now, ledger::ValidationCache& cache,
                 const Condition& condition = {});
     /// Does the same, but keeps a transaction that fails.  Requires: `id` is the hash of the token.

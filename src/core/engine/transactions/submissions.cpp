@@ -23,10 +23,16 @@ void Submissions::on(const TokenSubmitted& event) {
             event.ticket,
             Refusal{Fault::unknown_protocol,
                     "install a newer version of jotchain on this node, or use another node"});
-    const auto outcome =
-        transactions_.add_submitted(event.token, [&](const auto& tx, const auto& written) {
-            return private_values_.check(event, tx, written);
+    base::Json::Array doubts;
+    const auto outcome = transactions_.add_submitted(
+        event.token, [&](const Pool::Candidate& candidate) -> base::RuleResult<void> {
+            const auto& [tx, written, receipt, before] = candidate;
+            auto valid = private_values_.check(event, tx, written);
+            if (valid && receipt != nullptr && event.find_doubts)
+                doubts = event.find_doubts(tx.actions, *receipt, before, event.disclosures);
+            return doubts.empty() ? valid : Refusal{Fault::bad_arguments};
         });
+    if (!doubts.empty()) return outbox_.reply(event.ticket, DoubtRefusal{std::move(doubts)});
     if (const auto* admission = std::get_if<Pool::Admission>(&outcome))
         accept(event, *admission);
     else if (const auto* receipt = std::get_if<ledger::Receipt>(&outcome))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "registers/derived/evaluator.hpp"
 
+#include <algorithm>
 #include <array>
 #include <map>
 #include <optional>
@@ -10,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "contract/formats.hpp"
 #include "lang/derived/derived_columns.hpp"
 #include "registers/derived/operands.hpp"
 #include "registers/derived/plan.hpp"
@@ -22,8 +24,13 @@ using lang::Term;
 
 class DerivedEvaluator::Run {
   public:
-    Run(std::shared_ptr<const DerivedPlan> plan, DerivedSource& source, std::int64_t today)
-        : plan_{std::move(plan)}, source_{source}, today_{today}, known_(plan_->columns.size()) {}
+    Run(std::shared_ptr<const DerivedPlan> plan, DerivedSource& source, std::int64_t today,
+        text::TimeZone zone)
+        : plan_{std::move(plan)},
+          source_{source},
+          today_{today},
+          zone_{std::move(zone)},
+          known_(plan_->columns.size()) {}
 
     Cell evaluate(std::size_t column, const std::string& key) {
         const auto& slot = plan_->slots.at(column);
@@ -65,10 +72,34 @@ class DerivedEvaluator::Run {
         return result;
     }
 
+    /// Times count days at the fixed offset, so that their differences are durations.  A time moves
+    /// to the clock of the zone where its day is wanted, and a day moves back where it meets a
+    /// time.
+    Operand compute_part(const Term& term, const Term& part, const std::string& key) {
+        using enum lang::TermType::Kind;
+        constexpr std::array kTakingDays{Operation::floor, Operation::add_months, Operation::year,
+                                         Operation::month, Operation::day,        Operation::years,
+                                         Operation::months};
+        auto result = compute(part, key);
+        if (!zone_ || !result.is_present()) return result;
+        const bool takes_days = std::ranges::contains(kTakingDays, term.operation);
+        const auto is_time = [](const Term& one) { return one.type.is(time); };
+        if (takes_days ? !is_time(part)
+                       : !part.type.is(date) || std::ranges::none_of(term.parts, is_time))
+            return result;
+        const auto offset = plan_->offset.minutes * 60;
+        const auto seconds =
+            (result.number * Fraction{contract::kSecondsPerDay}).to_integer(Rounding::floor);
+        if (!seconds || !contract::write_instant(*seconds)) return result;
+        const auto shift = takes_days ? zone_(*seconds - offset) - offset
+                                      : offset - zone_(*seconds - zone_(*seconds));
+        return Operand::of_number(result.number + Fraction{shift, contract::kSecondsPerDay});
+    }
+
     Operand apply(const Term& term, const std::string& key) {
         std::array<Operand, 3> operands;
         for (std::size_t i = 0; i < term.parts.size(); ++i) {
-            operands.at(i) = compute(term.parts[i], key);
+            operands.at(i) = compute_part(term, term.parts[i], key);
             if (operands[i].is_marked()) return operands[i];
         }
         return apply_operation(term.operation, std::span{operands}.first(term.parts.size()));
@@ -114,7 +145,7 @@ class DerivedEvaluator::Run {
     Operand choose(const Term& term, const std::string& key) {
         auto condition = compute(term.parts[0], key);
         if (condition.is_marked() || condition.is_unknown()) return condition;
-        return compute(term.parts[condition.is_true() ? 1 : 2], key);
+        return compute_part(term, term.parts[condition.is_true() ? 1 : 2], key);
     }
 
     /// An input that the reader lacks is no error of the formula, so its mark stays.
@@ -135,7 +166,7 @@ class DerivedEvaluator::Run {
         auto result = Operand::of_empty_cell(term.type);
         bool is_unknown = false;
         for (const Term& part : term.parts) {
-            auto next = compute(part, key);
+            auto next = compute_part(term, part, key);
             // `max(0, today - due)` has no result without `due`, but `max(start, due)` has one.
             if (next.is_unknown() && part.type.is(lang::TermType::Kind::number)) is_unknown = true;
             result = fold(term.operation, std::move(result), std::move(next));
@@ -222,12 +253,13 @@ class DerivedEvaluator::Run {
     std::shared_ptr<const DerivedPlan> plan_;
     DerivedSource& source_;
     Fraction today_;
+    text::TimeZone zone_;
     std::vector<std::unordered_map<std::string, Operand>> known_;  // for each derived column
 };
 
 DerivedEvaluator::DerivedEvaluator(const DerivedColumns& columns, DerivedSource& source,
-                                   std::int64_t today)
-    : run_{std::make_unique<Run>(columns.plan_, source, today)} {}
+                                   std::int64_t today, text::TimeZone zone)
+    : run_{std::make_unique<Run>(columns.plan_, source, today, std::move(zone))} {}
 
 DerivedEvaluator::~DerivedEvaluator() = default;
 

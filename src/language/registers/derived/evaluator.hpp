@@ -17,6 +17,7 @@
 #include "lang/utc_offset.hpp"
 #include "registers/cell.hpp"
 #include "registers/types/value_type.hpp"
+#include "text/time_zones.hpp"
 
 namespace registers {
 
@@ -81,8 +82,10 @@ class DerivedColumns {
 /// for a whole column is linear in the number of records.  The source must not change meanwhile.
 class DerivedEvaluator {
   public:
-    /// `today` is counted from 1970-01-01.
-    DerivedEvaluator(const DerivedColumns& columns, DerivedSource& source, std::int64_t today);
+    /// `today` is counted from 1970-01-01.  `zone` says to which day a time belongs.  If it is
+    /// empty, the offset of the contract does.
+    DerivedEvaluator(const DerivedColumns& columns, DerivedSource& source, std::int64_t today,
+                     text::TimeZone zone = {});
     ~DerivedEvaluator();
 
     /// Requires: the column is one of `columns`.

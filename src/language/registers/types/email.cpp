@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <algorithm>
+#include <array>
+#include <cctype>
 
 #include "registers/types/value_type.hpp"
 
@@ -20,10 +22,22 @@ bool is_email_address(std::string_view text) {
            !domain.starts_with('.') && !domain.ends_with('.');
 }
 
+/// Standards allow some of these addresses, but in a register they come from a link or a sentence.
 bool is_mistyped_email_address(std::string_view text) {
     const auto name = text.substr(0, text.find('@'));
-    return name.contains(':') || name.contains("..") || name.starts_with('.') ||
-           name.ends_with('.');
+    const auto domain = text.substr(name.size() + 1);
+    const auto ending = domain.substr(domain.rfind('.') + 1);
+    const auto fits_domain = [](unsigned char c) {
+        return c >= 0x80 || std::isalnum(c) != 0 || c == '-' || c == '.';
+    };
+    constexpr std::array kForeignMarks{"\u00a0", "«", "»", "‘", "“", "”", "„", "…", "\u200b"};
+    return name.find_first_of(":()[]\"\\") != std::string_view::npos || name.contains("..") ||
+           name.starts_with('.') || name.ends_with('.') ||
+           !std::ranges::all_of(domain, fits_domain) || domain.contains("’") ||
+           domain.starts_with('-') || domain.ends_with('-') || domain.contains(".-") ||
+           domain.contains("-.") || ending.size() < 2 ||
+           std::isdigit(static_cast<unsigned char>(ending.front())) != 0 ||
+           std::ranges::any_of(kForeignMarks, [text](auto mark) { return text.contains(mark); });
 }
 
 }  // namespace

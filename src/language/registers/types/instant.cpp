@@ -71,6 +71,28 @@ std::optional<std::int64_t> parse_queried_time(std::string text) {
     return parse_rfc3339(std::move(text));
 }
 
+std::optional<TimeSpan> parse_queried_span(const std::string& text, const text::TimeZone& zone) {
+    constexpr auto kMinuteEnd = kTimeSecondAt - 1;
+    const bool is_day = text.size() == kTimeSeparatorAt;
+    if (!is_day && text.size() < kMinuteEnd) return std::nullopt;
+    const bool has_seconds = text.size() > kMinuteEnd && text[kMinuteEnd] == ':';
+    const auto start = is_day ? text + "T00:00:00"
+                              : std::string{text}.insert(kMinuteEnd, has_seconds ? "" : ":00");
+    const std::int64_t rest = is_day ? contract::kSecondsPerDay - 1 : has_seconds ? 0 : 59;
+    if (const auto first = parse_queried_time(start)) return TimeSpan{*first, *first + rest};
+    const auto local = parse_local_time(start);
+    if (!local || !zone)
+        return local.transform([rest](auto at) { return TimeSpan{at, at + rest}; });
+    // The clocks can skip a time, or show it twice.
+    const auto starts = text::list_instants(zone, *local);
+    const auto ends = text::list_instants(zone, *local + rest);
+    return TimeSpan{starts.empty() ? *local - zone(*local - contract::kSecondsPerDay)
+                                   : starts.front(),
+                    ends.empty() ? *local + rest - zone(*local + contract::kSecondsPerDay)
+                    : is_day     ? ends.back()
+                                 : ends.front()};
+}
+
 std::optional<std::int64_t> parse_local_time(std::string text) {
     if (text.size() == kTimeSecondAt - 1) text += ":00";
     return text.size() == kTimeFractionAt ? parse_rfc3339(text + 'Z') : std::nullopt;
@@ -94,9 +116,10 @@ constinit const ValueType kInstantType{
     .write_source = [](const Json&) -> std::string { return "time"; },
     .make_example = [](const Json&) -> Json { return "2027-03-01T09:30:00Z"; },
     .read = read_instant,
-    .is_comparable = [](const std::string& text) { return parse_queried_time(text).has_value(); },
+    .is_comparable =
+        [](const std::string& text) { return parse_queried_span(text, {}).has_value(); },
     .noun = "a time",
-    .advice = "Write it with its zone, such as 2027-01-25T09:30:00Z or 2027-01-25T10:30:00+01:00.",
+    .advice = "Write it as 2027-01-25, 2027-01-25T09:30, or 2027-01-25T10:30:00+01:00.",
     .make_sort_key = make_instant_sort_key,
     .make_sql_type = make_timestamp_type,
     .library_alias = "TimeText"};

@@ -16,6 +16,15 @@ std::optional<std::int64_t> parse_rfc3339(std::string text);
 /// Does the same for the value in a query, where a `+` that was not encoded has become a space.
 std::optional<std::int64_t> parse_queried_time(std::string text);
 
+/// The first and the last second of a day, of a minute, or of one second.
+struct TimeSpan {
+    std::int64_t first = 0;
+    std::int64_t last = 0;
+};
+/// Takes `2027-07-01`, `2027-07-01T09:30`, or a time with seconds.  Without an offset of its own,
+/// it is in the zone.  An empty zone counts as UTC.
+std::optional<TimeSpan> parse_queried_span(const std::string& text, const text::TimeZone& zone);
+
 /// Takes `2027-07-01T09:30`, with or without seconds.  Returns what text::list_instants takes.
 std::optional<std::int64_t> parse_local_time(std::string text);
 /// Returns a stored time as in `2027-07-01 09:30:00+02:00`, which follows RFC 3339.  Returns the

@@ -75,7 +75,7 @@ struct TextPattern {
     const char* noun;
     const char* example;
     bool (*matches)(std::string_view text);
-    /// Whether a text that matches is refused as a new value.
+    /// Whether a text that matches is probably mistyped.
     bool (*is_mistyped)(std::string_view text);
 };
 

@@ -83,12 +83,16 @@ TEST(ValueType, reads_and_compares_times_as_in_rfc_3339) {
         EXPECT_EQ(kInstantType.make_sort_key(text), kInstantType.make_sort_key(stored)) << text;
     }
     for (const char* text :
-         {"", "2027-03-01", "2027-03-01T09:30:00", "2027-03-01T09:30:00.5", "2027-03-01T09:30:00.Z",
-          "2027-03-01T09:30Z", "2027-03-01T09:30:61Z", "2027-02-29T09:30:00Z",
-          "2027-03-01T09:30:00+24:00", "2027-03-01T09:30:00+", "2027-03-01T09:30:00+01:00Z",
-          "0001-01-01T00:00:00+00:01", "9999-12-31T23:59:59-00:01"}) {
+         {"", "2027-03-01T09", "2027-03-01T09:30:00.5", "2027-03-01T09:30:00.Z",
+          "2027-03-01T09:30:61Z", "2027-02-29T09:30:00Z", "2027-03-01T09:30:00+24:00",
+          "2027-03-01T09:30:00+", "2027-03-01T09:30:00+01:00Z", "0001-01-01T00:00:00+00:01",
+          "9999-12-31T23:59:59-00:01"}) {
         EXPECT_EQ(kInstantType.read(text, {}), Json{text});
         EXPECT_FALSE(kInstantType.is_comparable(text)) << text;
+    }
+    for (const char* span : {"2027-03-01", "2027-03-01T09:30:00", "2027-03-01T09:30Z"}) {
+        EXPECT_EQ(kInstantType.read(span, {}), Json{span});
+        EXPECT_TRUE(kInstantType.is_comparable(span)) << span;
     }
 }
 

@@ -93,6 +93,8 @@ std::expected<Json, std::string> Field::read(const std::string& typed,
     if (control == Control::choice && !std::ranges::contains(choices, answer, &Choice::value))
         return std::unexpected{std::string{words.bad_choice}};
     auto value = registers::read_value(type, schema, answer, make_form_locale(*this, words));
+    if (value && registers::is_mistyped_address(type, answer))
+        value = std::unexpected{registers::Mistake::not_of_pattern};
     if (!value) return std::unexpected{advise(*this, answer, value.error(), words)};
     return std::move(*value);
 }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "api/records/private_values.hpp"
+#include "zones/zones.hpp"
 
 namespace read_model {
 
@@ -17,8 +18,8 @@ DerivedCells::DerivedCells(LinkedTables& tables, const api::RecordQuery& query,
     : tables_{tables},
       collection_{query.collection},
       columns_{std::move(formulas)},
-      evaluator_{columns_, *this, query.today.value()},
-      shown_{columns_, *this, query.today.value()} {
+      evaluator_{columns_, *this, query.today.value(), zones::find(query.time_zone)},
+      shown_{columns_, *this, query.today.value(), zones::find(query.time_zone)} {
     const auto* reader = query.find_reader ? query.find_reader(collection_) : nullptr;
     for (const auto& name : names)
         if (reader == nullptr || reader->rights().needs_derived(name))

@@ -10,7 +10,6 @@
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/records.hpp"
-#include "client/submitting/erasure_effects.hpp"
 #include "test_node/test_node.hpp"
 
 namespace client {
@@ -85,8 +84,6 @@ TEST_F(Findings, a_value_that_has_moved_is_erased_in_all_versions_with_the_reaso
     EXPECT_THAT(read_fates(), testing::ElementsAre(":kept", "mobile:kept", "phone:kept"));
     const auto* erasure =
         R"([{"action":"erase_people","id":"A","erased":["mobile"],"reason":"R"}])";
-    EXPECT_THAT(describe_erasure_effects(alice.node, *base::parse_json(erasure)->array()),
-                testing::ElementsAre(testing::ContainsRegex("reasons.*earlier names.*sign-offs")));
     alice.submit(erasure);
     EXPECT_THAT(read_fates(), testing::ElementsAre(":erased", "mobile:erased", "phone:erased"));
 }

@@ -51,7 +51,7 @@ std::vector<http::HttpReply> BatchSender::send(std::span<const std::string> tran
     if (const auto count = count_batch(transactions); count > 1 && single_requests_ == 0)
         if (auto replies = send_together(transactions.first(count)); !replies.empty())
             return replies;
-    auto reply = post_transaction(node_, transactions.front());
+    auto reply = post_transaction(node_, transactions.front(), {force_});
     if (single_requests_ > 0) --single_requests_;
     return {std::move(reply)};
 }
@@ -61,7 +61,8 @@ std::vector<http::HttpReply> BatchSender::send_together(std::span<const std::str
         Json::object({{"transactions", Json::Array(transactions.begin(), transactions.end())}}));
     std::vector<http::HttpReply> replies;
     try {
-        auto reply = node_.send("POST", "/v1/batches", {"application/json", body});
+        auto reply = node_.send("POST", "/v1/batches" + write_force_query(force_),
+                                {"application/json", body});
         if (reply.status == 429) return {std::move(reply)};
         if (reply.status == 413) single_requests_ = SIZE_MAX;  // a proxy has a lower limit
         replies = split_batch_answer(read_reply(reply), transactions);

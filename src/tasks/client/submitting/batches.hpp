@@ -16,7 +16,9 @@ namespace client {
 
 class BatchSender {
   public:
-    explicit BatchSender(Node node) : node_{std::move(node)} {}
+    /// `force` is the value of that parameter.
+    explicit BatchSender(Node node, std::string force = {})
+        : node_{std::move(node)}, force_{std::move(force)} {}
 
     /// Sends as many of the first transactions as fit into a request.  Each has its disclosures.
     /// Returns the answers of `post_transaction` for at least the first one, and throws as it does.
@@ -31,6 +33,7 @@ class BatchSender {
     std::vector<http::HttpReply> send_together(std::span<const std::string> transactions);
 
     Node node_;
+    std::string force_;
     std::size_t single_requests_ = 0;  // before the next batch
 };
 

@@ -36,7 +36,8 @@ std::vector<contract::Disclosure> request_lost_disclosures(const Node& node, jos
 }  // namespace
 
 Submission submit_again(const Node& node, jose::Signer& signer, const std::string& id,
-                        bool is_chosen, std::map<std::int64_t, std::string>& sent) {
+                        bool is_chosen, std::map<std::int64_t, std::string>& sent,
+                        const DoubtAnswers& answers) {
     // A peer may have the token, and submit it when its number comes up.  In this order, that
     // cannot look as if another transaction had used the number.
     const auto wallet = node.get("/v1/wallets/" + base::text(signer.key().id()));
@@ -78,7 +79,7 @@ Submission submit_again(const Node& node, jose::Signer& signer, const std::strin
     if (const auto rival = sent.extract(tx->seq); rival && status == "dropped") {
         wait_until_final(node, wait_for_block(node, rival.mapped(), kBlockWaitSeconds),
                          kFinalWaitSeconds);
-        return submit_again(node, signer, id, is_chosen, sent);
+        return submit_again(node, signer, id, is_chosen, sent, answers);
     }
     if (status == "dropped" && tx->seq < next)
         throw RefusedError{"Another transaction has its number, but is not final. Until it is, "
@@ -87,12 +88,13 @@ Submission submit_again(const Node& node, jose::Signer& signer, const std::strin
     std::vector<contract::Disclosure> disclosures;
     if (has_digests(tx->actions)) disclosures = request_lost_disclosures(node, signer, id);
     try {
-        if (valid) return {submit_token(node, contract::write_sd_jwt({token, disclosures})), id};
+        if (valid)
+            return {submit_token(node, contract::write_sd_jwt({token, disclosures}), answers), id};
     } catch (const NeedsApprovalError&) {
         // The network has got more admins.  The proposal has the same number, so only one of the
         // two transactions can enter a block.
     }
-    auto submitted = submit_in_place_of(*tx, signer, node, disclosures);
+    auto submitted = submit_in_place_of(*tx, signer, node, disclosures, answers);
     sent[next] = submitted.id;
     return submitted;
 }

@@ -19,6 +19,7 @@ namespace client {
 /// Submits the transaction, or a new one with its actions.  `sent` has the ids of the transactions
 /// that this command has submitted, by their numbers.  `is_chosen`: the user has named this id.
 Submission submit_again(const Node& node, jose::Signer& signer, const std::string& id,
-                        bool is_chosen, std::map<std::int64_t, std::string>& sent);
+                        bool is_chosen, std::map<std::int64_t, std::string>& sent,
+                        const DoubtAnswers& answers = {});
 
 }  // namespace client

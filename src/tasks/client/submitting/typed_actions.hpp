@@ -9,8 +9,8 @@
 
 namespace client {
 
-/// Gives the texts in the actions of contracts their one form, checks their dates, and warns of ids
-/// that look like other ones.  Throws RefusedError.
+/// Gives the texts in the actions of contracts their one form, and checks their dates.  Throws
+/// RefusedError.
 void prepare_typed_actions(const Node& node, std::vector<base::Json>& actions);
 
 }  // namespace client

@@ -55,7 +55,7 @@ bool repair_finality(const Node& node, const std::vector<Json>& actions) {
 Written write_actions(jose::Signer& signer, const Node& node, std::vector<Json> actions,
                       const WriteOptions& options) {
     SigningOptions how{.idempotency_key = options.idempotency_key,
-                       .force = options.force,
+                       .answers = options.answers,
                        .may_propose = options.may_propose};
     const bool is_repair = !options.no_wait && repair_finality(node, actions);
     const bool awaits_finality = !options.no_wait && (!is_repair || options.awaits_repair);

@@ -15,7 +15,7 @@ namespace client {
 
 struct WriteOptions {
     std::string idempotency_key = {};
-    bool force = false;  // see SigningOptions
+    DoubtAnswers answers = {};
     bool may_propose = true;
     bool no_wait = false;
     int block_seconds = kBlockWaitSeconds;

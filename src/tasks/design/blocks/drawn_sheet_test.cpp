@@ -97,6 +97,11 @@ TEST(DrawnSheets, gain_no_record_and_lose_none_without_a_note) {
             choose_block(choices, found.name).header_row = drawn.header_row;
             found = survey();
         }
+        // A record can have words in place of several numbers.
+        std::erase_if(found.questions, [&drawn](const tables::Question& one) {
+            return one.remark.code == "text_row" &&
+                   std::ranges::contains(drawn.records, std::stoi(one.choices[0].value));
+        });
         EXPECT_EQ(std::ranges::any_of(found.questions, &tables::Question::is_open),
                   !drawn.has_header);
         if (drawn.has_header) {

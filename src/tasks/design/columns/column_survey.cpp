@@ -283,8 +283,8 @@ bool has_dashes_among_dates(FilledCells cells) {
            std::cmp_greater(std::ranges::count_if(cells, is_date) * 2, cells.size() - dashes);
 }
 
-/// A few words do not make a text of numbers or dates, and neither do many dashes.  `12a` does,
-/// because it has a value to lose.
+/// If the user wants numbers or dates, a few words can become empty cells.  `12a` cannot, because
+/// it has a value to lose.  Dashes say that there is no value, so they need no decision.
 void survey_stray_words(ColumnSurvey& survey, FilledCells cells) {
     if (cells.size() < kCellsForStrayWordMin) return;
     const auto strays_max = std::max<std::size_t>(1, cells.size() / kCellsPerStrayWord);
@@ -299,6 +299,11 @@ void survey_stray_words(ColumnSurvey& survey, FilledCells cells) {
         if (rows.size() < misfits) continue;
         for (const auto row : rows) mark_fitting(survey, row, kind);
         survey.stray_words = {misfits, rows.front()};
+        const auto is_meaningful = [](const FilledCell& one) {
+            return tables::is_word(one.cell) && !tables::is_dash(one.clean);
+        };
+        if (const auto first = std::ranges::find_if(cells, is_meaningful); first != cells.end())
+            survey.meaningful_words = {misfits - count_dashes(cells), first->row};
     }
 }
 

@@ -99,6 +99,7 @@ struct ColumnSurvey {
     bool has_sparse_numbers = false;  // they are long too, so they usually identify people
     OddCells error_values = {};       // such as #N/A; they count as blank
     OddCells stray_words = {};        // such as `tbd` among numbers or dates; they count as fitting
+    OddCells meaningful_words = {};   // those of them that are no dashes
     OddCells long_numbers = {};       // such as 100/7, which fit a `decimal` if they are rounded
 
     [[nodiscard]] std::size_t count(Kind kind) const {

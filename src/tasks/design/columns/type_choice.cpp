@@ -6,6 +6,7 @@
 
 #include "design/columns/drop_downs.hpp"
 #include "design/columns/kinds.hpp"
+#include "tables/cell_checks.hpp"
 
 namespace design {
 
@@ -84,8 +85,9 @@ PossibleType TypeChooser::choose(std::vector<PossibleType> types) const {
         return *likely;
     for (const auto& type : types)
         if (type.kind == Kind::number && choices_.finds_keys_by_values) return type;
+    const bool has_words = column_.meaningful_words.count > 0;
     for (const auto& type : types)
-        if (type.kind == Kind::time && column_.fits(Kind::time) &&
+        if (type.kind == Kind::time && !has_words && column_.fits(Kind::time) &&
             !column_.doubts.contains(Kind::time))
             return type;
     for (const auto& type : types)
@@ -93,7 +95,8 @@ PossibleType TypeChooser::choose(std::vector<PossibleType> types) const {
             return type;
     const auto found = std::ranges::find(
         types, guess_kind(column_, chosen_.is_public.value_or(false)), &PossibleType::kind);
-    return found == types.end() ? types.front() : *found;
+    return found == types.end() || (has_words && tables::needs_digits(found->kind)) ? types.front()
+                                                                                    : *found;
 }
 
 std::optional<PossibleType> TypeChooser::find_missed(const ProposedColumn& proposed) const {
@@ -104,8 +107,15 @@ std::optional<PossibleType> TypeChooser::find_missed(const ProposedColumn& propo
         likely && !references_.fits(place_, *likely))
         return likely;
     const auto kind = guess_value_kind(column_, column_.filled / 2 + 1);
-    for (const auto& type : proposed.types)
-        if (type.kind == kind && type.misfits > column_.errors) return type;
+    for (auto type : proposed.types) {
+        if (type.kind != kind) continue;
+        if (type.misfits > column_.errors) return type;
+        if (const auto& [count, first] = column_.meaningful_words; count > 0) {
+            type.misfits += count;
+            type.row = sheet_.row_numbers[first];
+            return type;
+        }
+    }
     return std::nullopt;
 }
 

@@ -97,10 +97,9 @@ TEST(CellRanges, each_copy_of_a_shared_formula_counts) {
     auto xml = write_kept_sheet(rows);
     xml.replace(xml.find("<f>B3"), 3, "<f t='shared' si='0' ref='C3:C40'>");
     while (xml.contains("<f></f>")) xml.replace(xml.find("<f></f>"), 3, "<f t='shared' si='0'>");
-    EXPECT_EQ(
-        describe_third_formula({.sheets = {xml}}),
-        "The formula =B3+5 is computed whenever it is read. Cells that differ from it are ignored: "
-        "2, the first in row 2. The next such rows are: 41. That changes the total by -5.");
+    EXPECT_EQ(describe_third_formula({.sheets = {xml}}),
+              "The formula =B3+5 becomes values, because row 2 has another result. The type "
+              "computed would ignore it.");
 }
 
 }  // namespace

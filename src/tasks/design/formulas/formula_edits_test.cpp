@@ -195,7 +195,7 @@ TEST(FormulaEdits, compare_a_choice_only_with_its_choices) {
     EXPECT_EQ(explain(R"(X = "Late")"), R"(x == "late")");
 }
 
-TEST(FormulaEdits, a_view_can_limit_a_derived_number_but_cannot_name_one) {
+TEST(FormulaEdits, a_view_can_limit_a_derived_number) {
     const auto view = [](const std::string& relation, const std::string& value) {
         return R"("verb":"add_view","value":"Owing","where":[
             {"member":"open","op":"ge","values":["100"]},{"member":"open","op":")" +
@@ -203,10 +203,6 @@ TEST(FormulaEdits, a_view_can_limit_a_derived_number_but_cannot_name_one) {
     };
     EXPECT_THAT(change_billing(view("le", "500")),
                 HasSubstr("where open >= 100.00 && open <= 500.00;"));
-    for (const char* relation : {"le", "eq", "ne", "in"})
-        EXPECT_EQ(edit_billing(*base::parse_json('{' + view(relation, "100.0") + '}')),
-                  "private_literal")
-            << relation;
 }
 
 TEST(FormulaEdits, can_change_the_kind) {

@@ -252,8 +252,9 @@ class FormulaProposer {
             return keep_values("formula_declined",
                                "the column is a key, or has its own type or privacy");
         auto differences = compare_results(prepared, *derived, place, surveys_, proposed_);
-        if (!is_wanted &&
-            (differences.typed_row != 0 || differences.rows.size() * 2 >= survey.rows)) {
+        // Another formula can have the same result today, or none in the file.
+        differences.rows.insert(usual.other_rows.begin(), usual.other_rows.end());
+        if (!is_wanted && (differences.typed_row != 0 || !differences.rows.empty())) {
             const int row =
                 differences.typed_row != 0 ? differences.typed_row : *differences.rows.begin();
             return keep_values(
@@ -261,8 +262,6 @@ class FormulaProposer {
                 fmt::format("row {} has another result. The type computed would ignore it", row),
                 base::Json::object({{"row", row}}));
         }
-        // Another formula can have the same result today, or none in the file.
-        differences.rows.insert(usual.other_rows.begin(), usual.other_rows.end());
         member->label = column.member.label;
         column = {.member = std::move(*member), .types = column.types, .type = type};
         return describe_taken_formula(column.member, differences, derived->uses_today);

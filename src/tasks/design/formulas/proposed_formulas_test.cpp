@@ -71,7 +71,7 @@ TEST(ProposedFormula, announces_each_difference_and_keeps_a_typed_value) {
         return propose_last_column({{"Packs", packs}}, choices).formula.value().message;
     };
     EXPECT_THAT(describe("=>1.42857142857143 €"), testing::EndsWith("rounded to 2 decimals."));
-    EXPECT_THAT(describe("B4/5=>2"), HasSubstr("are ignored: 1, the first in row 4."));
+    EXPECT_THAT(describe("B4/5=>2"), HasSubstr("becomes values, because row 4"));
     EXPECT_THAT(describe("=2"), HasSubstr("becomes values, because row 4"));
     choices.other_sheets.columns[2].type = "computed";
     EXPECT_THAT(describe("=2"), HasSubstr("are ignored: 1"));
@@ -135,6 +135,10 @@ TEST(ProposedFormula, computes_with_an_input_as_the_import_rounds_it) {
                       {"B", "100/7=>14.285714285714286", "B3*7=>100"},
                       {"C", "=9.9", "B4*7=>69.3"}};
     EXPECT_THAT(propose_last_column({{"Trips", trips}}).formula.value().message,
+                HasSubstr("becomes values, because row 3"));
+    Choices choices;
+    choices.other_sheets.columns[2].type = "computed";
+    EXPECT_THAT(propose_last_column({{"Trips", trips}}, choices).formula.value().message,
                 testing::EndsWith("in row 3. That changes the total by +0.03."));
 }
 

@@ -181,13 +181,14 @@ Choices parse_choices(const Json& json) {
                                     {"columns", "date_order", "decimal_mark", "header_row",
                                      "headings", "join", "keep_rows", "label", "left_out", "name",
                                      "new_tables", "no_header", "number", "omit_rows", "range",
-                                     "role", "unfold_rows"}};
+                                     "role", "stack", "unfold_rows"}};
         auto& chosen = choices.sheets[sheet.text("name")];
         chosen = {sheet.text("label"), sheet.flag("left_out"),
                   static_cast<int>(sheet.number("header_row", kSheetRowNumberMax)),
                   sheet.text("date_order"), sheet.text("decimal_mark")};
         chosen.has_number = sheet.flag("number");
         chosen.joins_siblings = sheet.flag("join") == true;
+        chosen.stacks_lists = sheet.flag("stack");
         chosen.role = sheet.text("role");
         chosen.range = sheet.text("range");
         chosen.lacks_header = sheet.flag("no_header") == true;

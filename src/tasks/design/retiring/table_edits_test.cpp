@@ -60,9 +60,10 @@ struct Retiring : testing::Test {
             clerk.submit(R"([{"action":"erase_trip","erased":["fax","rower"],"id":")" + key +
                          "\"}]");
     }
-    [[nodiscard]] std::string retire() const {
+    [[nodiscard]] std::string retire(const std::string& force = {}) const {
         return client::text_of(admin.submit(R"([{"action":"propose_change","actions":[
-            {"action":"contract.retire","name":"harbour"}]}])"),
+            {"action":"contract.retire","name":"harbour"}]}])",
+                                            force),
                                "id");
     }
 
@@ -110,8 +111,9 @@ TEST_F(Retiring, an_approval_waits_for_a_reason_that_came_after_the_erasure) {
     EXPECT_EQ(request_retired_names(admin.node).name_contract("Harbour"), "harbour_2");
 }
 
-TEST_F(Retiring, a_contract_that_was_never_closed_can_be_retired_with_its_values) {
-    EXPECT_FALSE(retire().empty());
+TEST_F(Retiring, a_contract_that_was_never_closed_keeps_its_values_only_if_the_admin_insists) {
+    EXPECT_THAT([&] { return retire(); }, is_refused_with("still has private values"));
+    EXPECT_FALSE(retire("values_unerased").empty());
     EXPECT_THAT(list_unerased(), testing::ElementsAre("T1", "T2"));
 }
 

@@ -146,6 +146,56 @@ TEST(KeptWorkbook, can_have_a_header_of_two_rows) {
         EXPECT_THAT(read_kept(file).records, ElementsAre(2, 3)) << file;
 }
 
+TEST(KeptWorkbook, asks_about_repeated_headings_and_can_stack_the_lists) {
+    for (const std::string file :
+         {"Monday,,Friday,\nRower,Weight,Rower,Weight\nAnn,61,Cy,70\nBo,62,Di,71\nEd,63,Fay,72\n",
+          "Monday,\nRower,Weight\nAnn,61\nBo,62\nEd,63\n,\nFriday,\nRower,Weight\nCy,70\nDi,"
+          "71\nFay,72\n"}) {
+        Choices choices{.title = "Book"};
+        const auto first = survey_file(file, choices, [] {}).at(0);
+        EXPECT_EQ(first.questions.at(0).remark.code, "repeated_lists") << file;
+        choose_block(choices, first.name).stacks_lists = true;
+        const auto stacked = read_kept(file, choices, 0);
+        EXPECT_THAT(stacked.header, ElementsAre("Rower", "Weight", "List"));
+        EXPECT_THAT(stacked.actions, HasSubstr(R"("list":"Friday","rower":"Fay","weight":72)"));
+    }
+}
+
+TEST(KeptWorkbook, stacks_no_lists_if_a_record_would_be_lost_or_misread) {
+    const std::string lists =
+        "Monday,\nRower,Weight\nAnn,61\nBo,62\n,\nFriday,\nRower,Weight\nCy,70\nDi,71\n";
+    for (const auto& file :
+         {"Boat,Seats\nEider,4\n,\n" + lists, lists + ",\nSunday,\nWeight,Rower\n80,Ed\n"})
+        for (const auto& survey : survey_file(file, {}, [] {}))
+            EXPECT_FALSE(
+                std::ranges::contains(survey.questions, "stack", &tables::Question::option))
+                << file;
+}
+
+TEST(KeptWorkbook, asks_about_a_row_that_alone_turns_several_columns_into_texts) {
+    const auto surveys = survey_file(
+        "Name,Fee,Hours\nAnn,1,7\nBo,2,8\nCy,later,unknown\nDi,4,2\nEd,5,3\nFay,6,1\n", {}, [] {});
+    EXPECT_EQ(surveys.at(0).questions.at(0).remark.code, "text_row");
+}
+
+TEST(KeptWorkbook, prefers_long_names_to_the_numbers_of_the_columns) {
+    Table table(8);
+    for (int column = 1; column <= 30; ++column) {
+        const std::string name = {'Q', static_cast<char>('a' + (column / 26)),
+                                  static_cast<char>('a' + (column % 26))};
+        table[0].push_back(fmt::format("={}", column));
+        table[1].push_back(column > 22 ? name + " How often has the member attended the rehearsals "
+                                                "of the choir during the last two years?"
+                                       : name);
+        for (std::size_t row = 2; row < table.size(); ++row)
+            table[row].push_back(
+                column == 1
+                    ? fmt::format("P{}", row)
+                    : fmt::format("={}", 40 + (row * 7) + static_cast<std::size_t>(column)));
+    }
+    EXPECT_EQ(survey_file(make_kept_workbook(table), {}, [] {}).at(0).header_row, 2);
+}
+
 TEST(KeptWorkbook, loses_only_the_error_of_binary_arithmetic) {
     const auto read = [](const std::string& cell) {
         return std::string{

@@ -58,7 +58,8 @@ struct SecondYear : testing::Test {
         node.user("founder").change_register(
             "office",
             {parse_edit(base::parse_json(fmt::format(R"({{"collection":"{}",{}}})", table, members))
-                            .value())});
+                            .value())},
+            "values_unconverted");
     }
     [[nodiscard]] Json read(const std::string& path) const {
         return clerk.node.get("/v1/state/" + path);

@@ -45,7 +45,7 @@ class ChangingDues {
 
     [[nodiscard]] const test_node::User& user() const { return node_.user("founder"); }
     void change(const std::string& members) {
-        user().register_source(write_dues_source(++version_, members));
+        user().register_source(write_dues_source(++version_, members), "values_unconverted");
     }
     [[nodiscard]] std::int64_t height() const {
         return client::number_of(user().node.get("/v1/collections"), "height");

@@ -96,10 +96,6 @@ ExportTable read_export_table(const Node& node, const ExportSelection& options,
         reader.read(selection, [&table](const ListedRecord& record) { table.add(record); });
     table.sort_running_numbers();
     if (!reader.note().empty()) logging::write_note("note: " + reader.note());
-    if (table.count_undelivered() > 0)
-        logging::write_note(fmt::format("warning: The export is incomplete. Cells that are empty "
-                                        "because the node lacks their values: {}.",
-                                        table.count_undelivered()));
     return table;
 }
 

@@ -101,7 +101,7 @@ void ExportSheet::write_xlsx(const ByteSink& sink, const ExportSheet* second) co
             all.push_back({sheet->name, sheet->rows.size(),
                            std::bind_front(&ScratchRows::read, &sheet->rows), &sheet->numbers});
     ScratchBytes file;  // the size of a part comes before it
-    if (const auto written = sheets::write_xlsx(all, file); !written)
+    if (const auto written = sheets::write_xlsx(all, file, true); !written)
         throw RefusedError{written.error()};
     for (std::size_t offset = 0; offset < file.size(); offset += kExportPieceBytes)
         sink(file.read(offset, std::min<std::size_t>(kExportPieceBytes, file.size() - offset)));
@@ -339,18 +339,14 @@ std::vector<std::string> ExportTable::choose_columns(std::vector<std::string> wa
 ExportSheet ExportTable::to_sheet(const std::vector<std::string>& columns) const {
     ExportSheet sheet{collection_->name, {}};
     sheet.rows.add(Json::Array(columns.begin(), columns.end()));
-    std::vector<registers::CellStyle> styles;
-    for (const auto& column : columns) {
-        styles.push_back(is_derived(column) ? registers::CellStyle::marked
-                                            : registers::CellStyle::blank);
+    for (const auto& column : columns)
         sheet.numbers.push_back(make_number_column(description_.type_of(column)));
-    }
     for (std::size_t i = 0; i < rows_.size(); ++i) {
         auto row = read_row(i);
         Json::Array cells;
         cells.reserve(columns.size());
-        for (std::size_t column = 0; column < columns.size(); ++column)
-            cells.push_back(registers::write_cell(row.cells[columns[column]], styles[column]));
+        for (const auto& column : columns)
+            cells.push_back(registers::write_cell(row.cells[column], registers::CellStyle::marked));
         sheet.rows.add(std::move(cells));
     }
     return sheet;

@@ -388,9 +388,6 @@ void FieldReader::check_text(const sheets::Cell& cell, const std::string& clean,
                         "the original file, or correct the letters.");
     if (has_hidden_character(clean, is_id_) && !is_prose_)
         warn("hidden_character", "has a tab or another invisible character inside. Type it again.");
-    if (clean.contains('@') &&
-        registers::is_mistyped_address(registers::read_column_type(field_.schema), clean))
-        warn(kMistypedAddressCode, "must be " + field_.describe() + '.');
     if (is_placeholder(clean)) warn("placeholder", "seems to mean a missing value.");
     // The number of a day since 1900 has five digits.
     const bool is_score = templates::find_word(field_.steps.back()).is_score;

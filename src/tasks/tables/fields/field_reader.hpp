@@ -21,7 +21,6 @@ namespace tables {
 
 /// This warning becomes a fault unless the record has that date already.
 inline constexpr const char* kEarlyYearCode = "early_year";
-inline constexpr const char* kMistypedAddressCode = "mistyped_address";
 
 /// Turns the cells for one field into texts that `ArgumentField::parse` reads.  The whole column
 /// decides what a cell means: call `survey` for each cell, then `finish_survey`, and then `read`.

@@ -10,21 +10,14 @@
 #include <vector>
 
 #include "tables/remark.hpp"
+#include "text/written_dates.hpp"
 
 namespace tables {
 
-enum class DateOrder : std::uint8_t { dmy, mdy, ymd };
-inline constexpr std::array<std::string_view, 3> kDateOrderNames{"dmy", "mdy", "ymd"};
+using text::DateOrder;
+using text::LocalDate;
 
-struct LocalDate {
-    std::string iso;  // YYYY-MM-DD; empty if no month has such a day, or no year such a month
-    int year = 0;
-    bool has_short_year = false;
-    /// It has a time of day and a time zone, so it may be the day before or after in another zone.
-    bool is_instant = false;
-    bool exists = false;    // false also for 31 April
-    bool has_time = false;  // other than midnight
-};
+inline constexpr std::array<std::string_view, 3> kDateOrderNames{"dmy", "mdy", "ymd"};
 
 /// The dates of one column.  `add` must see all its texts before the other functions are called.
 ///

@@ -12,10 +12,12 @@
 #include "sheets/rows.hpp"
 #include "tables/doubts.hpp"
 #include "tables/remark.hpp"
+#include "text/written_numbers.hpp"
 
 namespace tables {
 
-enum class DecimalMark : std::uint8_t { point, comma };
+using text::DecimalMark;
+
 inline constexpr std::array<std::string_view, 2> kDecimalMarkNames{"point", "comma"};
 
 /// True for 007, and false for 0.7.

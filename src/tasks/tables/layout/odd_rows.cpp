@@ -21,7 +21,8 @@ constexpr std::ptrdiff_t kSentenceSpacesMin = 3;
 
 /// How the cells of one row compare with the usual ones.
 struct RowComparison {
-    int inputs = 0;  // the cells other than usual formulas, zeros and errors
+    int inputs = 0;     // the cells other than usual formulas, zeros and errors
+    int constants = 0;  // among the inputs: those that all other rows have too
     int gaps = 0;
     int text_gaps = 0;  // in usual cells other than amounts
     int confirmed = 0;
@@ -44,6 +45,9 @@ struct RowComparison {
 
 bool is_figure_look(CellLook look) { return look == CellLook::number || look == CellLook::date; }
 bool is_lone(const RowComparison& row) { return row.inputs == 1 && row.gaps > 0; }
+bool is_copy_without_name(const RowComparison& row) {
+    return row.lacks_id && row.inputs == row.constants;
+}
 /// It may have a label, but it lacks a text that the others have.
 bool has_only_figures(const RowComparison& row) {
     return row.texts <= 1 && row.numbers > 0 && row.text_gaps > 0;
@@ -216,7 +220,11 @@ class OddRowFinder {
         if (!cell.is_entered() && !usual.is_computed) ++result.formulas;
         if (!is_idle && !cell.is_entered() && look == CellLook::number) ++result.results;
         if (!is_idle || cell.is_entered()) result.has_result = true;
-        if (!is_idle && (cell.is_entered() || !usual.is_computed)) ++result.inputs;
+        if (!is_idle && (cell.is_entered() || !usual.is_computed)) {
+            ++result.inputs;
+            if (usual.count > 2 && usual.values.size() == 1 && usual.values.contains(cell.shown))
+                ++result.constants;
+        }
         if (look == usual.look && usual.is_typed() && !is_summary) {
             ++result.confirmed;
             if (identifies(column)) result.has_id = true;
@@ -271,8 +279,10 @@ class OddRowFinder {
             return Oddity::other;
         // A code or a date says more than a running number, so the user decides.
         if (is_prepared(index))
-            return row.inputs == 0 || usual_[lead_].look == CellLook::number ? Oddity::prepared
-                                                                             : Oddity::other;
+            return row.inputs == 0 || is_copy_without_name(row) ||
+                           usual_[lead_].look == CellLook::number
+                       ? Oddity::prepared
+                       : Oddity::other;
         if (is_lone(row) && !row.label && row.gaps > 1 && is_apart_) return Oddity::other;
         if (row.inputs == 1 && row.label && row.results > 0) {
             if (is_misplaced(row) || (is_lone(row) && is_apart_)) return Oddity::other;
@@ -319,6 +329,7 @@ class OddRowFinder {
     [[nodiscard]] bool is_prepared(std::size_t index) const {
         const auto& row = compared_[index];
         if (row.inputs == 0) return row.gaps > 0 || !row.has_result;
+        if (is_copy_without_name(row)) return true;
         return row.inputs == 1 && row.gaps > 1 && row.has_id && index >= filled_end_ &&
                compared_.size() - filled_end_ > 2;
     }
@@ -339,17 +350,22 @@ class OddRowFinder {
         const auto label = read_label(index);
         const bool is_sentence = std::ranges::count(label, ' ') >= kSentenceSpacesMin &&
                                  usual.count_outline(label) == 0 && is_at_edge(index);
+        // Beside a sparse first column, the headings would stand in that one.
+        const bool is_name = row.label == lead_ && lead_ > body_.begin &&
+                             usual.look == CellLook::words && usual_[body_.begin].count > 0;
+        if (is_name && !is_sentence) return false;
         return is_set_off(index) || is_sentence || is_misplaced(row) ||
                (!has_records_ && has_headings_) || (is_apart_ && index >= complete_end_);
     }
 
-    /// A later record can have `absent` in each cell, but not several different words.
+    /// Between records, words in place of figures are a question of the proposal.
     [[nodiscard]] bool has_units_or_names(std::size_t index) const {
         const auto& row = compared_[index];
         const bool has_units = (row.remarks > 0 || names_statistic(read_label(index))) &&
                                !row.words_for_figures.empty();
         if (has_units && (is_apart_ || !has_records_)) return true;
-        if (has_records_) return row.confirmed == 0 && row.words_for_figures.size() > 1;
+        if (has_records_)
+            return is_apart_ && row.confirmed == 0 && row.words_for_figures.size() > 1;
         if (row.texts + row.numbers + row.confirmed == 0) return true;  // dashes for no unit
         if (row.gaps == 0) return row.contradictions > std::max(row.confirmed, 1);
         return row.contradictions > row.confirmed ||
@@ -363,7 +379,8 @@ class OddRowFinder {
         if (!has_only_figures(row)) return false;
         const bool is_computed =
             row.formulas == row.numbers || (row.lacks_id && row.results == row.numbers);
-        const bool has_name = row.label && usual_[*row.label].look == CellLook::words;
+        const bool has_name = row.label && (usual_[*row.label].look == CellLook::words ||
+                                            usual_[*row.label].look == CellLook::code);
         return is_at_edge(index) ? (row.lacks_id && !has_name) || is_apart_ || is_computed
                                  : row.lacks_id && is_computed;
     }

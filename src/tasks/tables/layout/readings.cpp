@@ -76,6 +76,7 @@ class HeaderReading {
     }
 
     [[nodiscard]] bool has_signs() const { return signs_ > 0; }
+    [[nodiscard]] int weigh_signs() const { return signs_; }
     [[nodiscard]] int weigh() const { return signs_ + weigh_names(); }
     /// Weighs the records down to the header of the other reading, which has none of them.
     [[nodiscard]] int weigh_records_above(const HeaderReading& other) const {
@@ -188,7 +189,10 @@ HeaderChoice choose_header(const Grid& grid, std::size_t guess) {
             continue;
         const HeaderReading other{grid, index};
         const int changed = first.weigh_records_above(other) + other.weigh_records_above(first);
-        others.emplace_back(other.weigh() + kHint + changed, index);
+        // Even poor names are better than the numbers of the columns.
+        const int own =
+            numbers_columns(grid, grid.rows[guess]) ? other.weigh_signs() : other.weigh();
+        others.emplace_back(own + kHint + changed, index);
     }
     if (others.empty()) return {guess};
     const auto [weight, index] = std::ranges::min(others);

@@ -175,7 +175,18 @@ Json describe_current_record(const ListedRecord& record) {
 
 std::expected<Correction, std::string> make_correction(const ArgumentFields& update,
                                                        const Json& current, const Json& given,
-                                                       const std::set<std::string>& blank) {
+                                                       const std::set<std::string>& blank,
+                                                       const std::set<std::string>& emptied) {
+    if (!emptied.empty()) {
+        auto rest = current;
+        for (const auto& path : emptied) rest.erase(update.find(path)->short_path());
+        auto correction = make_correction(update, rest, given, blank);
+        for (const auto& path : correction ? emptied : std::set<std::string>{}) {
+            update.find(path)->set_in(correction->action, Json::Array{});
+            correction->after.set(update.find(path)->short_path(), Json::Array{});
+        }
+        return correction;
+    }
     auto action =
         Json::object({{"action", update.action()},
                       {kRecordArgument, copy_stored_members(update, current, given, blank)}});
@@ -216,6 +227,10 @@ std::expected<Correction, std::string> make_correction(const ArgumentFields& upd
     clear_replaced_values(update, current, blank, action);
     auto after = predict_record(update, current, member_of(action, kRecordArgument));
     return Correction{std::move(action), std::move(after)};
+}
+
+void erase_field(const ArgumentField& field, Json& action) {
+    erase_nested_member(action, field.steps);
 }
 
 /// The values that the action replaces decide, or else all private values of the record.

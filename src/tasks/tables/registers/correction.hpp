@@ -35,13 +35,18 @@ struct Correction {
 };
 
 /// Makes an action of `update` that writes the values in `given` to the record `current`.  The
-/// fields in `blank` are removed, unless they are private or have a default.  A revision in
-/// `given` remains.  A new private value gets the readers of the old one.  If a member that names a
-/// reader changes, all private values are submitted again instead.  The error names the field.
+/// fields in `blank` are removed, unless they are private or have a default.  `emptied` has the
+/// private ones that are removed.  A revision in `given` remains.  A new private value gets the
+/// readers of the old one.  If a member that names a reader changes, all private values are
+/// submitted again instead.  The error names the field.
 std::expected<Correction, std::string> make_correction(const client::ArgumentFields& update,
                                                        const base::Json& current,
                                                        const base::Json& given,
-                                                       const std::set<std::string>& blank);
+                                                       const std::set<std::string>& blank,
+                                                       const std::set<std::string>& emptied = {});
+
+/// Removes a field from an action, and the objects that become empty.
+void erase_field(const client::ArgumentField& field, base::Json& action);
 
 /// Gives the private values of a correction the readers of those that they replace.
 void keep_readers(const client::ArgumentFields& update, const base::Json& current,

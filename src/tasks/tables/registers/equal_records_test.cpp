@@ -44,7 +44,8 @@ TEST(EqualRecords, each_readable_record_is_named_for_one_row) {
             .node.send("POST", "/v1/import/create_fee", {"application/octet-stream", body})
             .body;
     };
-    EXPECT_THAT(preview(""),
+    EXPECT_THAT(preview(""), HasSubstr(R"("fault":{"code":"equal_record")"));
+    EXPECT_THAT(preview(R"(,"force":"equal_record")"),
                 AllOf(HasSubstr("same values as fees/3"), Not(HasSubstr("\"fault\""))));
     EXPECT_THAT(preview(R"(,"known_new":true)"),
                 AllOf(HasSubstr("Ann"), Not(HasSubstr("equal_record"))));

@@ -4,17 +4,13 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <functional>
 #include <optional>
 #include <ranges>
 #include <string>
 #include <vector>
 
 #include "client/client.hpp"
-#include "client/submitting/typed_actions.hpp"
-#include "log/notes.hpp"
 #include "tables/import.hpp"
-#include "tables/registers/typed_action.hpp"
 #include "test_node/test_node.hpp"
 
 namespace tables {
@@ -24,15 +20,6 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 
 namespace {
-
-std::string collect_notes(const std::function<void()>& task) {
-    static std::string notes;
-    notes.clear();
-    logging::set_note_handler([](std::string_view note) { notes += note; });
-    task();
-    logging::set_note_handler(nullptr);
-    return notes;
-}
 
 /// The invoices have the keys 1 to 150, and the numbers 101 to 250.
 struct Identifiers : testing::Test {
@@ -44,7 +31,8 @@ collection payments { key no: number; invoice: ref invoices; create by clerk; }
 collection bills { key no: number "INV-{0}"; paid?: date; create, update by clerk; }
 collection fees { key id: string(1..20); create, delete by clerk; }
 collection members { key no: number; email?: string(1..99) unique; create, update by clerk; }
-collection letters { key no: number; mark?: number "{year}-{000}" unique; create by clerk; })",
+collection letters { key no: number; mark?: number "{year}-{000}" unique; create by clerk; }
+collection orders { key no: number; mark?: number "R-{0000}" unique; create by clerk; })",
                               .users = {{"alice", {"clerk"}}}}};
     const test_node::User& clerk = node.user("alice");
 
@@ -68,18 +56,17 @@ collection letters { key no: number; mark?: number "{year}-{000}" unique; create
                           : client::text_of(client::member_of(row.action, "record"), "invoice"));
         return results;
     }
-    [[nodiscard]] std::vector<std::string> list_warnings(const char* table,
-                                                         const char* file) const {
+    [[nodiscard]] std::vector<std::string> list_faults(const char* table, const char* file) const {
         std::vector<std::string> codes;
         for (const auto& row : clerk.import_table(table, file))
-            codes.push_back(row.warnings.empty() || row.warnings.back().code == "odd_row"
-                                ? ""
-                                : row.warnings.back().code);
+            codes.push_back(row.fault ? row.fault->code : "");
         return codes;
     }
-    [[nodiscard]] std::string warn_of(const std::string& action) const {
-        std::vector<Json> actions(1, base::parse_json(action).value());
-        return collect_notes([&] { client::prepare_typed_actions(clerk.node, actions); });
+    /// Returns the doubts of a dry run.
+    [[nodiscard]] std::string doubt(const std::string& action) const {
+        const auto body =
+            fmt::format(R"({{"actions":[{}],"wallet":"{}"}})", action, clerk.wallet());
+        return base::write_json(client::member_of(clerk.node.post("/v1/dry-run", body), "doubts"));
     }
     [[nodiscard]] std::string ask(const std::string& table, const std::string& body) const {
         const auto reply =
@@ -123,47 +110,37 @@ TEST_F(Identifiers, a_bank_file_pays_an_invoice_that_the_register_has_numbered) 
     EXPECT_THROW(request_change_fields(clerk.node, "fees"), client::UsageError);
 }
 
-TEST_F(Identifiers, a_jump_of_over_100_gets_a_warning) {
-    EXPECT_THAT(list_warnings("bills", "no\nINV-1009\nINV-500\n"), ElementsAre("", ""));
-    EXPECT_EQ(warn_of(R"({"action":"create_bill","record":{"no":"INV-1109"}})"), "");
-    EXPECT_THAT(warn_of(R"({"action":"create_bill","record":{"no":"INV-1110"}})"),
+TEST_F(Identifiers, a_jump_of_over_100_is_a_doubt) {
+    EXPECT_THAT(list_faults("bills", "no\nINV-1009\nINV-500\n"), ElementsAre("", ""));
+    EXPECT_EQ(doubt(R"({"action":"create_bill","record":{"no":"INV-1109"}})"), "[]");
+    EXPECT_THAT(doubt(R"({"action":"create_bill","record":{"no":"INV-1110"}})"),
                 HasSubstr("The next number would be INV-1010."));
-    EXPECT_THAT(list_warnings("bills", "no\nINV-1200\nINV-9010\nINV-1100\nINV-9011\n"),
+    EXPECT_THAT(list_faults("bills", "no\nINV-1200\nINV-9010\nINV-1100\nINV-9011\n"),
                 ElementsAre("", "number_jump", "", "number_jump"));
     add_invoices();
-    EXPECT_THAT(
-        warn_of(R"({"action":"update_invoice","revision":1,"record":{"no":1,"serial":950}})"),
-        HasSubstr("would be 251"));
-    EXPECT_THAT(ask("invoices", R"({"column":"serial","texts":["351"],"count":1})"),
-                HasSubstr(R"([{"kind":"jump","other":"251","text":"351"}],)"
-                          R"("needs_agreement":false,"next":["251"])"));
+    EXPECT_THAT(doubt(R"({"action":"update_invoice","revision":1,"record":{"no":1,"serial":950}})"),
+                HasSubstr("would be 251"));
+    EXPECT_THAT(ask("invoices", R"({"column":"serial","count":1})"),
+                HasSubstr(R"("next":["251"])"));
     clerk.import_table("letters", "mark\n2020-500\n");
-    EXPECT_THAT(ask("letters", R"({"column":"mark","texts":["2021-501","2019-400","2021-x"]})"),
-                HasSubstr(R"([{"kind":"jump","other":"2021-001","text":"2021-501"}])"));
+    EXPECT_THAT(doubt(R"({"action":"create_letter","record":{"mark":"2021-501"}})"),
+                HasSubstr("would be 2021-001"));
+    EXPECT_EQ(doubt(R"({"action":"create_letter","record":{"mark":"2019-400"}})"), "[]");
 }
 
-TEST_F(Identifiers, a_look_alike_in_a_unique_column_gets_a_warning) {
+TEST_F(Identifiers, a_look_alike_in_a_unique_column_is_a_doubt) {
+    clerk.submit(R"([{"action":"create_order","record":{}}])");
+    EXPECT_THAT(doubt(R"({"action":"create_order","record":{"mark":"r-0001"}})"),
+                HasSubstr("look_alike"));
     clerk.import_table("members", "no,email\n1,ina.test@example.org\n");
-    EXPECT_THAT(warn_of(R"({"action":"create_member","record":{"email":"Ina.Test@Example.org"}})"),
-                HasSubstr(R"(looks like "ina.test@example.org")"));
-    EXPECT_EQ(warn_of(R"({"action":"update_member","revision":1,)"
-                      R"("record":{"no":1,"email":"Ina.Test@example.org"}})"),
-              "");
+    EXPECT_THAT(doubt(R"({"action":"create_member","record":{"email":"Ina.Test@Example.org"}})"),
+                testing::AllOf(HasSubstr("look_alike"), HasSubstr("ina.test@example.org")));
+    EXPECT_EQ(doubt(R"({"action":"update_member","revision":1,)"
+                    R"("record":{"no":1,"email":"Ina.Test@example.org"}})"),
+              "[]");
     EXPECT_THAT(
-        list_warnings("members", "no,email\n2,\u0456na.test@example.org\n3,a@b.org\n4,A@b.org\n"),
-        ElementsAre("similar_value", "", "similar_value"));
-}
-
-TEST_F(Identifiers, a_change_of_single_fields_gets_these_warnings_too) {
-    add_invoices();
-    const auto notes = collect_notes([&] {
-        std::optional<PartialUpdate> update;
-        client::FileArguments files{false};
-        const auto given = read_named_action(clerk.node, "update_invoice", {"no=1", "serial=950"},
-                                             false, update, files);
-        complete_update(clerk.node, clerk.key, update.value(), given, false);
-    });
-    EXPECT_THAT(notes, HasSubstr("would be 251"));
+        list_faults("members", "no,email\n2,\u0456na.test@example.org\n3,a@b.org\n4,A@b.org\n"),
+        ElementsAre("look_alike", "", "look_alike"));
 }
 
 TEST_F(Identifiers, typed_keys_continue_after_those_of_deleted_records) {

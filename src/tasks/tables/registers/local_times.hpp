@@ -8,28 +8,14 @@
 #include <string_view>
 
 #include "text/time_zones.hpp"
+#include "text/written_times.hpp"
 
 namespace tables {
 
-struct LocalTime {
-    std::string date;                         // as it is written, for DateColumn
-    std::int64_t seconds = 0;                 // since midnight
-    std::optional<std::int64_t> offset = {};  // seconds ahead of UTC, if the text has them
-    bool may_be_range = false;                // `14:30-05:00` could also end on the next day
-};
-
-enum class TimeFault : std::uint8_t {
-    no_time,
-    fraction,  // of a second, other than 0
-    range,     // `9:00-11:00`, whose end could pass for an offset
-};
-
-/// Returns the text with ASCII digits, and the time after a date as `14:30` or `2:30 pm`.  It can
-/// have been `à 14h30`, `14.30 Uhr` or `2:30 p.m.`.
-std::string respell_time_of_day(std::string_view cell);
-
-/// The text must end with a time of day that exists.  The date is not checked.
-std::expected<LocalTime, TimeFault> split_local_time(std::string_view cell);
+using text::LocalTime;
+using text::respell_time_of_day;
+using text::split_local_time;
+using text::TimeFault;
 
 /// The zone that this machine is set to.
 text::TimeZone find_machine_zone();

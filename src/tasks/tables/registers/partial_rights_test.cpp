@@ -79,8 +79,9 @@ class PartialRights : public testing::Test {
 
 TEST_F(PartialRights, an_edited_export_changes_only_the_edited_cell) {
     const auto file = trainee.export_table("people");
-    EXPECT_THAT(file, AllOf(HasSubstr("id,section,name,fee,town,"),
-                            HasSubstr("Person 1,1.50,Kiel,"), HasSubstr("Person 2,,,")));
+    EXPECT_THAT(file,
+                AllOf(HasSubstr("id,section,name,fee,town,"), HasSubstr("Person 1,1.50,Kiel,"),
+                      HasSubstr("Person 2,#withheld,#withheld,")));
     EXPECT_THAT(cashier.export_table("people"), AllOf(HasSubstr("1.50"), Not(HasSubstr("P0002"))));
 
     const auto edited = replace(file, "1.50", "7.00");

@@ -8,10 +8,13 @@
 #include "client/errors.hpp"
 #include "client/submitting/repeated_values.hpp"
 #include "lang/registers/refusals.hpp"
+#include "registers/cell_history.hpp"
+#include "tables/registers/cell_merge.hpp"
 #include "tables/registers/computed_columns.hpp"
 #include "tables/registers/correction.hpp"
 #include "tables/registers/row_order.hpp"
 #include "tables/registers/row_sealer.hpp"
+#include "tables/row_doubts.hpp"
 #include "tables/row_safeguards.hpp"
 
 namespace tables {
@@ -29,14 +32,15 @@ ArgumentFields request_update_fields(const Node& node, const ArgumentFields& fie
 }  // namespace
 
 RegisterChecker::RegisterChecker(DryRunner& runner, const ImportColumns& columns, const Node& node,
-                                 std::set<std::string> readers)
+                                 Settings settings)
     : runner_{runner},
       columns_{columns},
       update_{request_update_fields(node, columns.fields())},
-      readers_{std::move(readers)},
+      settings_{std::move(settings)},
       paths_{columns.paths().begin(), columns.paths().end()},
       description_{runner.describe(columns.fields().description().table().name)},
       reads_ahead_{node.transport().is_thread_safe()},
+      history_reader_{runner.reader(columns.fields().description().table().name)},
       reader_{runner.reader(columns.fields().description().table().name)} {}
 
 std::vector<std::string> RegisterChecker::list_keys(const RowList& rows) const {
@@ -95,6 +99,7 @@ void RegisterChecker::try_rows(const RowList& rows, const Records& records) {
     for (std::size_t i = 0; i < rows.size(); ++i) {
         rows[i]->gas = effects[i].gas;
         if (const auto& why = effects[i].refusal) refuse(*rows[i], *why);
+        for (const Json& doubt : effects[i].doubts) add_node_doubt(columns_, doubt, *rows[i]);
         for (const auto& change : effects[i].changes) {
             if (change.collection != columns_.fields().description().table().name) continue;
             warn_of_computed_cells(*rows[i], change.after);
@@ -131,11 +136,9 @@ void RegisterChecker::check_new(ImportRow& row) const {
 
 void RegisterChecker::compare(ImportRow& row, const ListedRecord& record) const {
     const auto current = describe_current_record(record);
-    auto blank = paths_;
-    for (const auto& path : row.marked_fields) blank.erase(path);
-    auto correction = make_correction(update_, current, row.action, blank);
-    if (!correction) return refuse(row, correction.error());
-    warn_of_emptied_cells(row, current);
+    row.record_height = record.height;
+    auto correction = correct(row, record, current);
+    if (!correction) return;
     auto difference = compare_records(current, correction->after, correction->after);
     // A cell with the stored result comes from an export, and nobody has edited it.
     std::erase_if(row.computed, [&](const ComputedCell& cell) {
@@ -148,9 +151,15 @@ void RegisterChecker::compare(ImportRow& row, const ListedRecord& record) const 
     if (update_.description().verb() != registers::Verb::update)
         return refuse(row, row.record + " exists with other values, and its contract allows no " +
                                "corrections. The row changes " + difference.members + '.');
+    if (columns_.is_export() && row.exported_revision.empty() && !settings_.allows_revert)
+        return row.refuse({"key_taken",
+                           "The row has no revision, so it seems to be new, but " + row.record +
+                               " exists with other values. Give the row another key. To replace "
+                               "that record, pass --allow-revert.",
+                           Json::object({{"record", row.record}})});
     row.set_status(RowStatus::corrected, "changes " + difference.members);
     row.action = std::move(correction->action);
-    omit_repeated_values(update_, record, readers_, row.action);
+    omit_repeated_values(update_, record, settings_.readers, row.action);
     keep_readers(update_, current, row.action);
     row.empty_field.clear();
     row.changes = std::move(difference.changes);
@@ -159,21 +168,77 @@ void RegisterChecker::compare(ImportRow& row, const ListedRecord& record) const 
     row.restores_erased = restores_erased_value(current, correction->after);
 }
 
-/// An export of this revision had the value, so the user has emptied its cell.
-void RegisterChecker::warn_of_emptied_cells(ImportRow& row, const Json& current) const {
+std::optional<Correction> RegisterChecker::correct(ImportRow& row, const ListedRecord& record,
+                                                   const Json& current) const {
+    auto given = row.action;
+    auto blank = paths_;
+    for (const auto& path : row.marked_fields) blank.erase(path);
+    auto emptied = list_emptied(row, current);
+    const auto make = [&] {
+        // A required column is left as it is until it is known who has emptied its cell.
+        auto optional = emptied;
+        std::erase_if(optional, [&](auto& path) { return update_.find(path)->about.needs_value; });
+        auto made = make_correction(update_, current, given, blank, optional);
+        for (const auto& path : made ? emptied : std::set<std::string>{})
+            made->after.set(update_.find(path)->short_path(), Json::Array{});
+        return made;
+    };
+    auto correction = make();
     const Json* revision = current.find(registers::kRevisionArgument);
-    if (revision == nullptr || base::write_json(*revision) != row.exported_revision) return;
-    for (const auto& field : columns_.fields().fields()) {
-        const auto columns = columns_.columns_of(field.path);
-        const Json* stored = current.find(field.short_path());
-        if (field.is_private && !columns.empty() && !row.marked_fields.contains(field.path) &&
-            !find_given_value(field, row.action) && stored != nullptr && !stored->array() &&
-            !stored->members() && *stored != Json{""})
-            row.warnings.push_back({"keeps_private",
-                                    field.path + " is private, so an empty cell keeps its value. "
-                                                 "To remove the value, erase it.",
-                                    Json::object({{"field", field.path}}), columns.front()});
+    row.is_merged = !row.exported_revision.empty() && revision != nullptr;
+    if (correction && row.is_merged && base::write_json(*revision) != row.exported_revision) {
+        row.changes = compare_records(current, correction->after, correction->after).changes;
+        auto merge = row.changes.empty()
+                         ? CellMerge{}
+                         : merge_cells(update_, record, correction->after, row, history_reader_);
+        row.changes.clear();
+        if (!merge.conflicts.empty() && !settings_.allows_revert) {
+            refuse_conflicts(std::move(merge.conflicts), row);
+            return std::nullopt;
+        }
+        for (const auto& path : merge.unedited) {
+            erase_field(*update_.find(path), given);
+            blank.erase(path);
+            emptied.erase(path);
+        }
+        if (!merge.unedited.empty()) correction = make();
     }
+    if (!correction) {
+        refuse(row, correction.error());
+        return std::nullopt;
+    }
+    for (const auto& path : emptied) {
+        const auto params = Json::object({{"field", path}});
+        const auto column = columns_.columns_of(path).front();
+        if (update_.find(path)->about.needs_value) {
+            row.refuse({"missing", path + " is missing.", params, column});
+            return std::nullopt;
+        }
+        if (!settings_.has_marks)
+            row.warnings.push_back(
+                {kEmptiesPrivateCode,
+                 path + " is empty, so its value would be removed. An older export also has an "
+                        "empty cell for a value that was missing.",
+                 params, column});
+    }
+    return std::move(*correction);
+}
+
+/// In any other file than an export, an empty cell keeps a private value.  An older export has
+/// empty cells for the values that the user may not read.
+std::set<std::string> RegisterChecker::list_emptied(const ImportRow& row,
+                                                    const Json& current) const {
+    std::set<std::string> emptied;
+    if (row.exported_revision.empty()) return emptied;
+    for (const auto& field : update_.fields()) {
+        const Json* stored = field.is_private ? current.find(field.short_path()) : nullptr;
+        if (stored != nullptr && paths_.contains(field.path) && field.steps.size() == 2 &&
+            !row.marked_fields.contains(field.path) && !find_given_value(field, row.action) &&
+            *stored != Json{""} && !registers::is_cleared(*stored) &&
+            (settings_.has_marks || !has_digests(*stored)))
+            emptied.insert(field.path);
+    }
+    return emptied;
 }
 
 void RegisterChecker::refuse(ImportRow& row, const std::string& why) const {

@@ -2,6 +2,7 @@
 #pragma once
 #include <future>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -9,6 +10,7 @@
 #include "client/node.hpp"
 #include "tables/columns.hpp"
 #include "tables/dry_runner.hpp"
+#include "tables/registers/correction.hpp"
 
 namespace tables {
 
@@ -16,9 +18,14 @@ namespace tables {
 /// record a row means, so it compares first, and needs a dry run only for what would change.
 class RegisterChecker {
   public:
-    /// `node` is that of the runner.  `readers` is for client::omit_repeated_values.
+    struct Settings {
+        std::set<std::string> readers;  // see client::omit_repeated_values
+        bool allows_revert = false;     // the file wins each conflict
+        bool has_marks = false;         // see sheets::Sheet
+    };
+    /// `node` is that of the runner.
     RegisterChecker(DryRunner& runner, const ImportColumns& columns, const client::Node& node,
-                    std::set<std::string> readers);
+                    Settings settings);
 
     /// Checks a part of the rows, while the node reads the records of the next one.  Requires: the
     /// rows are sorted by level, and the next call has the rows `next`.
@@ -34,17 +41,23 @@ class RegisterChecker {
                                 const base::Json& after) const;
     void check_new(ImportRow& row) const;
     void compare(ImportRow& row, const client::ListedRecord& record) const;
-    void warn_of_emptied_cells(ImportRow& row, const base::Json& current) const;
+    /// Returns nothing if it has made the row faulty.
+    std::optional<Correction> correct(ImportRow& row, const client::ListedRecord& record,
+                                      const base::Json& current) const;
+    [[nodiscard]] std::set<std::string> list_emptied(const ImportRow& row,
+                                                     const base::Json& current) const;
     /// Finds the cell that the text is about.
     void refuse(ImportRow& row, const std::string& why) const;
 
     DryRunner& runner_;
     const ImportColumns& columns_;
     client::ArgumentFields update_;  // those of `create` if the collection has no `update`
-    std::set<std::string> readers_;
+    Settings settings_;
     std::set<std::string> paths_;          // of the fields that have a column
     const registers::Table& description_;  // the runner keeps it
     bool reads_ahead_;
+
+    mutable client::RecordReader history_reader_;
 
     // Only `read_records` uses these two, in one thread at a time.
     client::RecordReader& reader_;

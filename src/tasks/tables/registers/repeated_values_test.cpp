@@ -65,18 +65,14 @@ TEST_F(RepeatedValues, keep_their_digests_and_a_sign_off) {
     EXPECT_TRUE(stored("approved").is_null());
 }
 
-TEST_F(RepeatedValues, of_an_old_file_get_a_warning_if_they_undo_a_correction_or_a_sign_off) {
-    const auto warns = [](const char* text) {
-        return testing::Field(&Remark::message, testing::HasSubstr(text));
-    };
+TEST_F(RepeatedValues, of_an_old_file_undo_no_correction_and_warn_of_a_sign_off) {
     submit(type("born=1984-05-18"));
     clerk.submit(R"([{"action":"sign_permit_approved","id":"P1","revision":2}])");
-    EXPECT_THAT(clerk.import_table("permits", "id,born,notes\nP1,1984-05-17,New\n").at(0).warnings,
-                testing::ElementsAre(warns("removes the sign-off \"Approved\""),
-                                     warns("born of permits/P1 returns to an earlier value")));
-    EXPECT_TRUE(clerk.import_table("permits", "id,born,notes\nP1,1984-05-17,Newer\n")
-                    .at(0)
-                    .warnings.empty());
+    const auto* file = "id,born,notes\nP1,1984-05-17,New\n";
+    EXPECT_EQ(clerk.import_table("permits", file).at(0).fault.value().code, "earlier_value");
+    EXPECT_THAT(clerk.import_table("permits", file, {}, {}, {.allows_revert = true}).at(0).warnings,
+                testing::ElementsAre(testing::Field(
+                    &Remark::message, testing::HasSubstr("removes the sign-off \"Approved\""))));
 }
 
 TEST_F(RepeatedValues, are_submitted_for_other_readers_and_by_a_sender_who_cannot_read_them) {

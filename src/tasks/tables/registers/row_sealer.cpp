@@ -55,7 +55,10 @@ void RowSealer::add_function(const ArgumentFields& fields) {
         throw RefusedError{"A sign-off cannot be imported, because its signer must see the record. "
                            "Sign on the page of the record, or with `jotchain submit " +
                            fields.action() + "`."};
-    functions_.emplace(fields.action(), fields);
+    if (!functions_.emplace(fields.action(), fields).second) return;
+    for (const auto& field : fields.fields())
+        if (field.is_private && registers::read_column_type(field.schema).pattern != nullptr)
+            addresses_.emplace(fields.action(), field);
 }
 
 const ArgumentField* RowSealer::find_reason(const Json& action) const {
@@ -94,6 +97,16 @@ std::expected<SealedAction, std::string> RowSealer::seal(const Json& plain) cons
     }
     add_declared_readers(node_, schema.document(), action);
     return SealedAction::seal(schema, std::move(action), plain_schemas_);
+}
+
+std::vector<std::string> RowSealer::list_addresses(const Json& plain,
+                                                   const SealedAction& sealed) const {
+    std::vector<std::string> texts;
+    for (auto [at, end] = addresses_.equal_range(text_of(plain, "action")); at != end; ++at)
+        if (const Json* value = at->second.find_in(plain))
+            for (const auto& disclosure : sealed.disclosures)
+                if (disclosure.value == *value) texts.push_back(disclosure.text);
+    return texts;
 }
 
 }  // namespace tables

@@ -36,12 +36,16 @@ class RowSealer {
     /// Uses new salts each time.  While a required reason is missing, the action gets a placeholder
     /// that is only for a dry run.  Requires: its function was added.
     [[nodiscard]] std::expected<SealedAction, std::string> seal(const base::Json& plain) const;
+    /// Returns the disclosures of the e-mail addresses in an action.
+    [[nodiscard]] std::vector<std::string> list_addresses(const base::Json& plain,
+                                                          const SealedAction& sealed) const;
 
   private:
     client::Node node_;
     bool shares_reason_;
     bool expects_reason_ = false;
-    std::map<std::string, client::ArgumentFields> functions_;  // by name
+    std::map<std::string, client::ArgumentFields> functions_;      // by name
+    std::multimap<std::string, client::ArgumentField> addresses_;  // by function; all are private
     std::string reason_;
     mutable contract::PlainSchemas plain_schemas_;
 };

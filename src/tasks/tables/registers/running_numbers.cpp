@@ -3,9 +3,14 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 
+#include "base/loose_json.hpp"
+#include "client/client.hpp"
 #include "contract/contract.hpp"
 #include "registers/table.hpp"
+#include "tables/registers/correction.hpp"
+#include "tables/row_safeguards.hpp"
 
 namespace tables {
 
@@ -16,6 +21,7 @@ RunningNumbers::RunningNumbers(const client::ArgumentFields& fields) {
         if (field.about.is_number && fields.description().takes_record()) field_ = &field;
     if (field_ == nullptr) return;
     const auto& collection = fields.description().table();
+    collection_ = collection.name;
     has_ranges_ = collection.is_owned;
     const auto pattern = collection.number_pattern.value_or("");
     prefix_ = pattern.substr(0, pattern.find('{'));
@@ -61,6 +67,38 @@ void RunningNumbers::refuse_unnumbered(const RowList& rows, std::int64_t records
                          "The row has no running number, and the collection has records. It may be "
                          "one of them. If it is a new one, pass --add-unnumbered, and leave out "
                          "the saved rows with --omit-rows."});
+}
+
+void RunningNumbers::follow_saved_rows(const client::Node& node, DryRunner& runner,
+                                       const RowList& rows, bool allows_revert) const {
+    std::map<std::string, std::map<std::int64_t, ImportRow*>> saved;  // by transaction and action
+    for (auto* row : rows)
+        if (is_unnumbered(*row) && row->record.empty() && row->receipt.height > 0)
+            saved[row->receipt.transaction][row->receipt.action] = row;
+    std::map<std::string, ImportRow*> by_key;
+    for (const auto& [id, actions] : saved) {
+        const auto found = node.get("/v1/transactions/" + id);
+        std::map<std::int64_t, std::string> keys;  // only the last event has a running number
+        for (const Json& event : client::list_of(client::member_of(found, "receipt"), "events"))
+            keys[client::number_of(event, "action")] =
+                base::loose::text_or_empty(client::member_of(event, "data"), "key");
+        for (const auto& [action, row] : actions) by_key[keys[action]] = row;
+    }
+    by_key.erase("");
+    if (by_key.empty()) return;
+    auto reader = runner.reader(collection_);
+    reader.skip_private_values();
+    const auto records = read_records_by_key(
+        reader, {.keys = std::ranges::to<std::vector>(std::views::keys(by_key))});
+    for (const auto& [key, row] : by_key) {
+        if (!records.contains(key)) row->receipt = {};
+        if (!records.contains(key) && allows_revert) {
+            row->set_status(RowStatus::added, {});
+            continue;
+        }
+        row->record = collection_ + '/' + key;
+        if (!records.contains(key)) refuse_deleted_record(*row);
+    }
 }
 
 }  // namespace tables

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "client/argument_fields.hpp"
+#include "tables/dry_runner.hpp"
 #include "tables/import_row.hpp"
 
 namespace tables {
@@ -27,10 +28,15 @@ class RunningNumbers {
     /// Makes the unsaved rows without a number faulty, because they may be records already.  That
     /// is ruled out if the journal knows that rows of this file have made all `records`.
     void refuse_unnumbered(const RowList& rows, std::int64_t records) const;
+    /// Names the records that an earlier run has made of rows without a number.  If one was
+    /// deleted, its row becomes faulty, or new with `allows_revert`.
+    void follow_saved_rows(const client::Node& node, DryRunner& runner, const RowList& rows,
+                           bool allows_revert) const;
     [[nodiscard]] bool is_unnumbered(const ImportRow& row) const;
 
   private:
     const client::ArgumentField* field_ = nullptr;
+    std::string collection_;
     bool has_ranges_ = false;
     std::string prefix_;  // of the pattern, before its first placeholder
 };

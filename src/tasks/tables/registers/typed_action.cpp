@@ -5,7 +5,6 @@
 #include "client/argument_fields.hpp"
 #include "client/errors.hpp"
 #include "client/files/file_arguments.hpp"
-#include "client/identifiers/identifier_doubts.hpp"
 #include "client/normal_texts.hpp"
 #include "client/organisations/party_names.hpp"
 #include "client/records.hpp"
@@ -132,23 +131,19 @@ Json complete_update(const Node& node, jose::Signer& signer, const PartialUpdate
     if (!records.contains(key))
         throw RefusedError{"There is no record " + base::quote_json(key) + " in " + collection +
                            ". `jotchain state " + collection + "` lists its records."};
-    auto action = complete_update(update, records.at(key), given);
-    client::warn_of_identifiers(node, update.fields, {&given});
-    return action;
+    return complete_update(update, records.at(key), given);
 }
 
 Json complete_update(const PartialUpdate& update, const ListedRecord& record, const Json& given) {
-    auto current = describe_current_record(record);
+    const auto current = describe_current_record(record);
     const auto blank = list_blank_fields(update, current, given);
-    // An empty cell of an import keeps a private value, but FIELD= empties it.
-    std::vector<const ArgumentField*> emptied;
+    std::set<std::string> emptied;
     for (const auto& field : update.fields.fields())
         if (blank.contains(field.path) && is_private_value(field) &&
-            current.erase(field.short_path()))
-            emptied.push_back(&field);
-    auto correction = make_correction(update.fields, current, given, blank);
+            current.find(field.short_path()) != nullptr)
+            emptied.insert(field.path);
+    auto correction = make_correction(update.fields, current, given, blank, emptied);
     if (!correction) refuse_arguments(update.fields.action(), correction.error());
-    for (const auto* field : emptied) field->set_in(correction->action, Json::Array{});
     return std::move(correction->action);
 }
 

@@ -280,9 +280,7 @@ Questions ask_keys(const Subject& subject, const Endpoint& endpoint) {
 }
 
 Questions ask_identifiers(const Subject& subject, const Endpoint& endpoint) {
-    const Json::Array texts(subject.words.begin(), subject.words.end());
-    const auto body = Json::object({{"column", "id"}, {"count", 1}, {"texts", texts}});
-    return post_each(subject, endpoint, {base::write_json(body)});
+    return post_each(subject, endpoint, {R"({"column":"id","count":1})"});
 }
 
 Questions ask_mentions(const Subject& subject, const Endpoint& endpoint) {

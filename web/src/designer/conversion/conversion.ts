@@ -165,7 +165,11 @@ export class Conversion {
   async #import(cells: Cell[], keys?: Map<string, string>): Promise<string[]> {
     if (cells.length === 0) return [];
     const source = this.#makeSource(findAction(this.collection, "update")!, cells, keys);
-    const job = new Job(source, {title: `${t.designer.conversion.title}: ${this.column.label}`});
+    const job = new Job(source, {
+      title: `${t.designer.conversion.title}: ${this.column.label}`,
+      // No spreadsheet has touched these values.
+      ignores: (code) => !["early_year", "mistyped_address"].includes(code),
+    });
     const reach = async (...phases: string[]): Promise<void> => {
       await waitUntil(() => phases.includes(job.phase.value) || job.error.value);
       if (job.error.value) throw job.error.value;

@@ -10,13 +10,40 @@ import "../../texts/en/import";
 import type {SheetChoices} from "../requests";
 import {type SheetProps, changeColumn, chooseHeader} from "./choices";
 
-/** A sheet can have a question about the key or the type of several columns. */
+/** A sheet can have a question about the key or the type of several columns, or several rows. */
 const identify = ({option, remark}: Asked): string =>
-  ["key", "type"].includes(option) ? `${option} ${remark.column}` : option;
+  ["key", "type", "omit-rows"].includes(option)
+    ? `${option} ${remark.column ?? String(remark.params.row)}`
+    : option;
+
+/** The node names the row, and the page asks whether it is a record. */
+const withYesAndNo = (question: Asked): Asked => {
+  if (!["omit-rows", "stack"].includes(question.option)) return question;
+  const examples = question.option === "stack" ? [] : question.choices[0].examples;
+  return {
+    ...question,
+    choices: [
+      {value: "no", examples: []},
+      {value: "yes", examples},
+    ],
+  };
+};
+
+function chooseRow(chosen: SheetChoices, row: number, isRecord: boolean): SheetChoices {
+  const set = (rows: number[] = [], has: boolean): number[] => [
+    ...rows.filter((one) => one !== row),
+    ...(has ? [row] : []),
+  ];
+  return {
+    ...chosen,
+    keep_rows: set(chosen.keep_rows, isRecord),
+    omit_rows: set(chosen.omit_rows, !isRecord),
+  };
+}
 
 function nameAnswer({option, remark, choices}: Asked, value: string): string {
   const names: Record<string, string> = t.import.choices;
-  if (["range", "key", "type", "join"].includes(option))
+  if (["range", "key", "type", "join", "stack", "omit-rows"].includes(option))
     return value === choices[0].value ? t.common.no : t.common.yes;
   if (option !== "header-row") return names[value] ?? value;
   if (remark.code === "rival_headers") return `${t.import.row} ${value}`;
@@ -38,7 +65,8 @@ function applyAnswer({option, remark}: Asked, value: string, chosen: SheetChoice
   const index = remark.column!;
   const isYes = value === "yes";
   if (option === "header-row") return chooseHeader(chosen, value);
-  if (option === "join") return {...chosen, join: isYes};
+  if (option === "join" || option === "stack") return {...chosen, [option]: isYes};
+  if (option === "omit-rows") return chooseRow(chosen, Number(remark.params.row), isYes);
   if (option === "type") return changeColumn(chosen, {index, type: value});
   if (option === "key")
     return changeColumn({...chosen, number: !isYes}, {index, key: isYes || undefined});
@@ -49,7 +77,7 @@ function applyAnswer({option, remark}: Asked, value: string, chosen: SheetChoice
 export function Questions({sheet, chosen, onChange, onEncoding}: SheetProps): JSX.Element {
   const asked = useRef(new Map<string, Asked>()).current;
   const present = sheet.questions.map(identify);
-  for (const question of sheet.questions)
+  for (const question of sheet.questions.map(withYesAndNo))
     asked.set(identify(question), {...question, answer: asked.get(identify(question))?.answer});
   for (const [id, question] of asked) {
     question.answer = findAnswer(question, chosen);

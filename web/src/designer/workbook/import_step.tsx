@@ -40,13 +40,12 @@ async function startJob(source: Source, sheet: PlannedSheet): Promise<Job> {
   if (error) throw error;
   const headers = source.layout.value!.columns.map(({name}) => name);
   if ((await hashHeaders(headers)) !== sheet.headersHash) throw new Error(t.designer.otherColumns);
-  return new Job(source, {doubts: ["equal"]});
+  return new Job(source);
 }
 
-/** The proposal has named these cells and rows, so the import does not ask again. */
+/** The proposal has named these cells, so the import does not ask again. */
 const hasOnlyAcceptedWarnings = (row: Row): boolean =>
-  isChange(row) &&
-  !!row.finding.warnings?.every(({code}) => /^(rounded$|emptied$|odd_)/.test(code));
+  isChange(row) && !!row.finding.warnings?.every(({code}) => ["rounded", "emptied"].includes(code));
 
 function RunningJob({job, isProposed, onBack, onDone}: SheetProps & {job: Job}): JSX.Element {
   const phase = job.phase.value;

@@ -50,7 +50,7 @@ const Content = ({record, collections, withholding}: ContentProps) => <>
 
 /** Says until when the nodes keep the values that were erased from a record. */
 function Erased({record: {collection, key, height}}: {record: Related}) {
-  const {data} = useQuery([], (signal) => client.history(collection, key, {signal}), [height]);
+  const {data} = useQuery([], (signal) => client.history(collection, key, {raw: true, signal}), [height]);
   if (!data) return null;
   const lastWithValues = data.versions.findIndex(({value}) => findDigests(value).length > 0);
   const {iat} = data.versions[Math.max(0, lastWithValues - 1)];

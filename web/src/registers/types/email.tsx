@@ -14,7 +14,6 @@ export const makeEmailType = (declared: RegisterType): ValueType => ({
     ADDRESS.test(String(value))
       ? findLengthFault(declared, value, label, limits)
       : t.forms.mustBe(label, limits),
-  isMistyped: (value) => /^\.|(:|\.\.).*@|\.@/.test(value),
   Input: (props) => <input {...makeAttributes(props)} inputMode="email" />,
   condition: "oneOf",
 });

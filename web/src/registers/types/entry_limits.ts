@@ -17,7 +17,6 @@ export function findEntryFault(
   {label, isPrivate}: {label: string; isPrivate?: boolean},
 ): string {
   if (type.hasYear && String(value) < FIRST_TYPED_DAY) return t.forms.earlyYear(label);
-  if (type.isMistyped?.(String(value))) return t.forms.mustBe(label, type.describeLimits());
   const isTooLong = isPrivate && new Blob([JSON.stringify(value)]).size > PRIVATE_BYTES_MAX;
   return isTooLong ? t.forms.tooManyBytes(label) : "";
 }

@@ -32,8 +32,6 @@ export type ValueType = {
   isFarFromLimits?: (text: string) => boolean;
   /** Returns a sentence or "".  `limits` is the result of `describeLimits`. */
   findFault: (value: unknown, label: string, limits: string) => string;
-  /** Whether a value without a fault is refused as a new one. */
-  isMistyped?: (value: string) => boolean;
   Input: ComponentType<InputProps>;
   /** All that a field with this text offers.  A `key` is a text that `read` accepts. */
   listOptions?: (text: string) => {key: string; title: string}[];

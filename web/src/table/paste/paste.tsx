@@ -9,6 +9,7 @@ import {WaitNote} from "../../bulk/progress";
 import {findTransaction} from "../../bulk/transactions";
 import {findObstacle} from "../../forms/readers";
 import {warnOfFormerReaders} from "../../forms/revisions";
+import {doubtOf} from "../../import/doubts";
 import {Job} from "../../import/job";
 import {type Row, isChange} from "../../import/row";
 import {Source} from "../../import/source";
@@ -59,7 +60,7 @@ function makeJob(plan: PastePlan, title: string, decimalMark?: string): Job {
       header_row: 1,
       decimal_mark: decimalMark,
     }).withKeysIn(repeated),
-    {title},
+    {title, ignores: (code) => ["equal", "odd"].includes(doubtOf(code))},
   );
   // Both protect against an old file.  This user sees the present rows, and has chosen the place.
   job.allowed.add("revert").add("unnumbered");

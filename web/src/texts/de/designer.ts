@@ -330,7 +330,7 @@ const texts: DesignerTexts = {
       bad_condition: "Vervollständigen Sie jede Bedingung.",
       private_condition: "Eine Prüfung kann keine privaten Spalten verwenden.",
       private_literal:
-        "Eine Ansicht für alle ist nie privat und darf keinen privaten Wert nennen. Entfernen Sie diesen Filter, oder speichern Sie die Ansicht nur für sich.",
+        "Eine Ansicht für alle ist nie privat und darf keinen privaten Text nennen. Entfernen Sie diesen Filter, oder speichern Sie die Ansicht nur für sich.",
       bad_time_zone: "Der Knoten kennt diese Zeitzone nicht. Wählen Sie einen Ort in der Nähe.",
       no_choice: "Die Spalte hat diesen Wert nicht mehr.",
       choice_taken: "Ein anderer Wert heißt oder hieß so. Wählen Sie einen anderen Namen.",

@@ -51,13 +51,6 @@ const texts: FormTexts = {
     otherId: "Andere ID",
     search: "Geben Sie einen Namen oder eine ID ein.",
     unknownKey: "Kein Eintrag hat diese ID.",
-    looksLike: (other) =>
-      `Das sieht aus wie die vorhandene ID „${other}“, ist aber eine andere. ` +
-      "Korrigieren Sie sie, oder bestätigen Sie noch einmal, um sie trotzdem zu verwenden.",
-    looksLikeValue: (other) =>
-      `Ein anderer Eintrag hat „${other}“, was gleich aussieht. Korrigieren Sie den Wert, oder speichern Sie noch einmal.`,
-    jumps: (next) =>
-      `Die nächste Nummer wäre ${next}. Nach Ihrer sind alle weiteren unwiderruflich höher. Korrigieren Sie sie, oder speichern Sie noch einmal.`,
     add: (list) => `Zu ${list} hinzufügen`,
     remove: (item) => `${item} entfernen`,
     include: (group) => `${group} angeben`,

@@ -123,6 +123,10 @@ const texts: ImportTexts = {
     warningAdvice: "Zeilen mit einer Warnung werden gespeichert.",
     warning: "Warnung:",
     doubts: {
+      value: (count) =>
+        count === "1"
+          ? "1 Zeile hat einen Wert, der wohl falsch ist."
+          : `${count} Zeilen haben Werte, die wohl falsch sind.`,
       odd: (count) =>
         count === "1"
           ? "1 neue Zeile sieht nicht wie die anderen aus."
@@ -155,6 +159,8 @@ const texts: ImportTexts = {
     cell: (label: string, row: number) => `${label}, Zeile ${row}`,
     readAs: (value) => `Gelesen als ${value}`,
     notComparable: "nicht vergleichbar",
+    exported: "beim Export:",
+    wasEmpty: "leer",
     removed: "wird entfernt",
     list: "eine Liste in JSON wie [1, 2]",
     leftOut: "Sie haben diese Zeile weggelassen.",
@@ -252,9 +258,6 @@ const texts: ImportTexts = {
       no_record: ({key}) => `Kein Eintrag hat die ID ${key}.`,
       several_meanings: ({label}) =>
         `Was steht in den Zellen für „${label}“? Jede Auswahl zeigt, wie viele sie findet.`,
-      number_jump: ({instead}) =>
-        `Die nächste Nummer wäre ${instead}. Nach dieser sind alle weiteren unwiderruflich höher.`,
-      similar_value: ({instead}) => `Das sieht aus wie ${instead}, gilt aber als anderer Wert.`,
       unknown_unique: ({label}) => `Kein Eintrag hat diesen Wert in „${label}“.`,
       unknown_name: ({label}) =>
         `„${label}“ ist nicht der Name genau eines Eintrags, den Sie lesen können. ` +
@@ -306,9 +309,20 @@ const texts: ImportTexts = {
       same_record: ({key, row}) => `Der Eintrag ${key} steht auch in Zeile ${row}.`,
       restores_erased: () =>
         "Dieser private Wert wurde gelöscht oder geleert. Die Zeile kann ihn wiederherstellen.",
-      reverts: () => "Das würde eine Korrektur rückgängig machen.",
+      conflict: ({label}) => `Jemand hat ${label} seit dem Export Ihrer Datei geändert.`,
+      key_taken: ({key}) => `Jemand hat ${key} seit dem Export Ihrer Datei angelegt.`,
+      was_deleted: () => "Jemand hat diesen Eintrag gelöscht.",
       earlier_value: ({label}) =>
-        `„${label}“ bekommt einen früheren Wert. Eine alte Datei macht so eine Korrektur rückgängig.`,
+        `${label} erhält einen früheren Wert. Ist Ihre Datei alt, macht das eine Korrektur rückgängig.`,
+      empties_private: ({label}) =>
+        `Das leert ${label}. Vielleicht fehlt der Wert aber nur in Ihrer Datei.`,
+      parent_left_out: ({row}) => `Die Zeile verweist auf Zeile ${row}, die ausgelassen wird.`,
+      similar_heading: ({column, label}) => `Ist mit der Spalte ${column} ${label} gemeint?`,
+      repeated_lists: ({count}) =>
+        `Die Überschriften wiederholen sich. Sollen diese ${count} Listen eine Tabelle werden?`,
+      text_row: ({row, count}) =>
+        `Nur Zeile ${row} macht aus ${count} Spalten mit Zahlen oder Daten Texte. Ist sie ein Eintrag?`,
+      reverts: () => "Das würde eine Korrektur rückgängig machen.",
       ends_sign_off: ({meaning}) => `Das entfernt die Abzeichnung „${meaning}“.`,
       may_revert: () =>
         "Das macht vielleicht eine Korrektur rückgängig. Der frühere Wert ist nicht vergleichbar.",
@@ -317,7 +331,6 @@ const texts: ImportTexts = {
       decimal_id: ({label}) =>
         `„${label}“ hat Nachkommastellen, die vielleicht von der Tabellenkalkulation stammen.`,
       rounded_id: ({label}) => `Die Tabellenkalkulation hat „${label}“ vielleicht gerundet.`,
-      conflict: () => "Jemand hat diesen Wert geändert, seit Ihre Datei exportiert wurde.",
       other_unit: ({label}) =>
         `„${label}“ hat eine andere Einheit oder Währung als die Zeilen ` +
         "darüber, und eine Zahl behält keine.",
@@ -331,10 +344,6 @@ const texts: ImportTexts = {
         `„${label}“ ist ein Prozentwert. Eine Zahl speichert 12,5 % als 0,125, ` +
         "außer wenn der Name der Spalte (%) enthält.",
       shown_code: ({label}) => `„${label}“ hat führende Nullen, die eine Zahl nicht behält.`,
-      was_deleted: () => "Jemand hat diesen Eintrag gelöscht, seit Ihre Datei exportiert wurde.",
-      keeps_private: ({label}) =>
-        `„${label}“ ist privat, daher behält eine leere Zelle den ` +
-        "Wert. Löschen Sie ihn auf der Seite des Eintrags.",
       lacks_value: ({label}) =>
         `„${label}“ hat eine Markierung statt eines Werts, daher erhält der neue Eintrag keinen.`,
       exponent: ({label}) => `„${label}“ hat einen Exponenten. Schreiben Sie alle Ziffern aus.`,
@@ -365,10 +374,6 @@ const texts: ImportTexts = {
       half_name: ({label}) => `Eine der Spalten für „${label}“ ist leer.`,
       misspelt: ({label, meant}) =>
         `Keine andere Zeile hat diesen Wert für „${label}“. Meinten Sie ${meant}?`,
-      similar_key: ({key, other}) =>
-        key.toLowerCase() === other.toLowerCase()
-          ? `Das weicht nur in der Großschreibung von ${other} ab und wird ein zweiter Eintrag.`
-          : `Das sieht aus wie ${other}, wird aber ein zweiter Eintrag.`,
     },
     savedEarlier: "Ein früherer Import hat diese Zeile gespeichert.",
     allow: {

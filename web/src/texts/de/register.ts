@@ -96,6 +96,13 @@ const texts: RegisterTexts = {
     erasedSince: (labels) => `Inzwischen gelöscht: ${labels}`,
     expiredSince: (labels) => `Nicht mehr aufbewahrt: ${labels}`,
     reasonForChange: "Grund der Änderung",
+    ground: "Anlass",
+    grounds: [
+      "Die Person hat es verlangt",
+      "Die Aufbewahrungsfrist ist abgelaufen",
+      "Es wurde irrtümlich erfasst",
+    ],
+    otherGround: "Ein anderer Anlass",
     publicReason: "Schreiben Sie hier keine personenbezogenen Daten.",
     eraseTitle: (what) => `${what}: private Werte löschen?`,
     erase: "Werte löschen",

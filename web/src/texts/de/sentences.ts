@@ -10,6 +10,22 @@ const texts: NodeSentences = {
   "ability.step": "$1 von $2 auf $3 setzen",
   "ability.create": "Einträge mit beliebigem Wert in $1 anlegen",
 
+  "doubt.number_jump":
+    "Die nächste Nummer wäre $1. Nach $2 sind alle weiteren unwiderruflich höher.",
+  "doubt.look_alike": "$1 sieht aus wie $2 in $3, gilt aber als anderer Wert.",
+  "doubt.mistyped_address": "Der neue Wert von $1 kann keine E-Mail-Adresse sein.",
+  "doubt.erases_reasons":
+    "Die Löschung entfernt auch die privaten Gründe aller früheren Änderungen von $1, auch die " +
+    "anderer Spalten.",
+  "doubt.revealing_reason":
+    "Der Grund ist nie privat und enthält ein Wort aus $1 von $2, das diese Änderung " +
+    "entfernt.",
+  "doubt.values_unerased":
+    "Die Tabelle $1 hat noch private Werte, die nach ihrer Stilllegung niemand löschen könnte.",
+  "doubt.values_unconverted":
+    "Diese Version beendet eine Typänderung in $1. Die nicht umgewandelten Zellen von $2 werden " +
+    "leer. Es sind $3.",
+
   "action.retired": "Die Aktion $1 wird stillgelegt.",
   "action.new": "Die Aktion $1 ist neu. Sie ist für $2 und verwendet $3.",
   "action.callers": "Die Aktion $1 ist für $2 statt für $3.",

@@ -317,7 +317,7 @@ const texts = {
       bad_condition: "Complete each condition.",
       private_condition: "A check cannot use private columns.",
       private_literal:
-        "A view for everyone is never private, so it cannot name a private value. Remove that filter, or save the view only for yourself.",
+        "A view for everyone is never private, so it cannot name a private text. Remove that filter, or save the view only for yourself.",
       bad_time_zone: "The server does not know this time zone. Choose a place nearby.",
       no_choice: "The column no longer has this choice.",
       choice_taken: "Another choice has or had this name. Choose another one.",

@@ -50,13 +50,6 @@ const texts = {
     otherId: "Another ID",
     search: "Type a name or an ID.",
     unknownKey: "No record has this ID.",
-    looksLike: (other: string) =>
-      `This looks like the existing ID “${other}”, but differs from ` +
-      "it. Correct it, or press the same button again to use it anyway.",
-    looksLikeValue: (other: string) =>
-      `Another record has “${other}”, which looks the same. Correct it, or save again to use it anyway.`,
-    jumps: (next: string) =>
-      `The next number would be ${next}. After yours, all later ones are higher, which cannot be undone. Correct it, or save again to use it anyway.`,
     add: (list: string) => `Add to ${list}`,
     remove: (item: string) => `Remove ${item}`,
     include: (group: string) => `Enter ${group}`,

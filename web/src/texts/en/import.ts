@@ -114,6 +114,10 @@ const texts = {
       equal: "already stored",
     },
     doubts: {
+      value: (count: string) =>
+        count === "1"
+          ? "1 row has a value that is probably wrong."
+          : `${count} rows have values that are probably wrong.`,
       odd: (count: string) =>
         count === "1"
           ? "1 new row does not look like the others."
@@ -137,6 +141,8 @@ const texts = {
     cell: (label: string, row: number) => `${label}, row ${row}`,
     readAs: (value: string) => `Read as ${value}`,
     notComparable: "cannot be compared",
+    exported: "when it was exported:",
+    wasEmpty: "empty",
     removed: "is removed",
     list: "a list in JSON, such as [1, 2]",
     leftOut: "You have left this row out.",
@@ -232,10 +238,6 @@ const texts = {
       no_record: ({key}: Values) => `No record has the ID ${key}.`,
       several_meanings: ({label}: Values) =>
         `What do the cells for ${label} contain? Each choice shows how many it finds.`,
-      number_jump: ({instead}: Values) =>
-        `The next number would be ${instead}. After this one, all later ones are higher, which cannot be undone.`,
-      similar_value: ({instead}: Values) =>
-        `This looks like ${instead}, but counts as another value.`,
       unknown_unique: ({label}: Values) => `No record has this ${label}.`,
       unknown_name: ({label}: Values) =>
         `${label} is not the name of exactly one record that you can read. ` +
@@ -284,16 +286,26 @@ const texts = {
       same_values: ({row}: Values) => `The same values are also in row ${row}.`,
       same_record: ({key, row}: Values) => `The record ${key} is also in row ${row}.`,
       restores_erased: () => "This private value was erased or emptied. The row may bring it back.",
-      reverts: () => "This would undo a correction.",
+      conflict: ({label}: Values) => `Somebody has changed ${label} since your file was exported.`,
+      key_taken: ({key}: Values) => `Somebody has added ${key} since your file was exported.`,
+      was_deleted: () => "Somebody has deleted this record.",
       earlier_value: ({label}: Values) =>
         `${label} returns to an earlier value. If your file is old, this undoes a correction.`,
+      empties_private: ({label}: Values) =>
+        `This empties ${label}, but your file may only lack the value.`,
+      parent_left_out: ({row}: Values) => `The row refers to row ${row}, which is left out.`,
+      similar_heading: ({column, label}: Values) => `Does the column ${column} mean ${label}?`,
+      repeated_lists: ({count}: Values) =>
+        `The headings repeat. Shall these ${count} lists become one table?`,
+      text_row: ({row, count}: Values) =>
+        `Row ${row} alone turns ${count} columns of numbers or dates into texts. Is it a record?`,
+      reverts: () => "This would undo a correction.",
       ends_sign_off: ({meaning}: Values) => `This removes the sign-off “${meaning}”.`,
       may_revert: () => "This may undo a correction. The earlier value cannot be compared.",
       lost_letter: ({label}: Values) => `${label} may have lost a letter.`,
       garbled: ({label}: Values) => `${label} looks garbled by a wrong encoding.`,
       decimal_id: ({label}: Values) => `${label} has decimals, which a spreadsheet may have added.`,
       rounded_id: ({label}: Values) => `A spreadsheet may have rounded ${label}.`,
-      conflict: () => "Somebody has changed this value since your file was exported.",
       other_unit: ({label}: Values) =>
         `${label} has another unit or currency than the rows above, and a number keeps none.`,
       last_zero: ({label}: Values) =>
@@ -304,9 +316,6 @@ const texts = {
       percent: ({label}: Values) =>
         `${label} is a percentage, and a number keeps 12.5% as 0.125, unless its label has (%).`,
       shown_code: ({label}: Values) => `${label} has leading zeros, which a number does not keep.`,
-      was_deleted: () => "Somebody has deleted this record since your file was exported.",
-      keeps_private: ({label}: Values) =>
-        `${label} is private, so an empty cell keeps its value. Erase it on the page of the record.`,
       lacks_value: ({label}: Values) =>
         `${label} has a mark in place of its value, so the new record gets none.`,
       exponent: ({label}: Values) => `${label} has an exponent. Write all its digits.`,
@@ -334,10 +343,6 @@ const texts = {
       half_name: ({label}: Values) => `One of the columns of ${label} is empty.`,
       misspelt: ({label, meant}: Values) =>
         `No other row has this ${label}. Did you mean ${meant}?`,
-      similar_key: ({key, other}: Values) =>
-        key.toLowerCase() === other.toLowerCase()
-          ? `This differs from ${other} only in capitalisation, and becomes a second record.`
-          : `This looks like ${other}, but becomes a second record.`,
     },
     savedEarlier: "An earlier import has saved this row.",
     allow: {

@@ -100,6 +100,13 @@ const texts = {
     erasedSince: (labels: string): string => `Erased since: ${labels}`,
     expiredSince: (labels: string): string => `No longer kept: ${labels}`,
     reasonForChange: "Reason for the change",
+    ground: "Ground",
+    grounds: [
+      "The person has asked for it",
+      "The period for keeping it has ended",
+      "It was entered by mistake",
+    ],
+    otherGround: "Another ground",
     publicReason: "Write no personal data here.",
     eraseTitle: (what: string): string => `Erase private values of ${what}?`,
     erase: "Erase",

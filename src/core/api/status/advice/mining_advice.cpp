@@ -7,8 +7,8 @@
 #include <ranges>
 #include <vector>
 
+#include "api/admission/future_block.hpp"
 #include "api/status/advice.hpp"
-#include "api/status/future_block.hpp"
 #include "api/status/sites.hpp"
 #include "api/status/wallet_names.hpp"
 #include "base/time_text.hpp"

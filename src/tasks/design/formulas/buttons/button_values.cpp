@@ -17,6 +17,7 @@
 #include "design/json/optional_members.hpp"
 #include "registers/access/readers.hpp"
 #include "tables/preview_json.hpp"
+#include "zones/zones.hpp"
 
 namespace design {
 
@@ -124,7 +125,8 @@ Json::Array compute_records(const client::Node& node, const registers::Register&
     ListedInputs inputs{node, std::move(with_private)};
     inputs.load(request.table, request.keys);
     const auto today = request.today.value_or(contract.utc_offset.day_of(node.clock().now()));
-    registers::DerivedEvaluator evaluator{plan, inputs, today};
+    const auto zone = zones::find(contract.time_zone);
+    registers::DerivedEvaluator evaluator{plan, inputs, today, zone};
     Json::Array records;
     for (const auto& key : request.keys) {
         tick();
@@ -145,7 +147,7 @@ Json::Array compute_records(const client::Node& node, const registers::Register&
                           {"values", std::move(values)}}));
         if (following.empty()) continue;
         EditedInputs changed{inputs, request.table, key, std::move(edits)};
-        registers::DerivedEvaluator afterwards{plan, changed, today};
+        registers::DerivedEvaluator afterwards{plan, changed, today, zone};
         records.back().set("derived",
                            describe_derived_changes(following, key, evaluator, afterwards));
     }

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "client/identifiers/similar_keys.hpp"
+#include "client/lists/similar_keys.hpp"
 
 #include <algorithm>
 #include <iterator>
+#include <optional>
 #include <tuple>
+#include <vector>
 
 #include "api/request.hpp"
 #include "base/percent.hpp"
@@ -65,8 +67,7 @@ std::set<std::string> find_keys_in_state(const Node& node, const std::vector<std
     return keys;
 }
 
-}  // namespace
-
+/// Each list fits into one request.  It leaves out the texts that cannot be keys.
 std::vector<Json::Array> split_into_key_requests(const std::set<std::string>& texts) {
     constexpr std::size_t kTextsMax = 2'000;
     std::vector<Json::Array> batches;
@@ -84,6 +85,15 @@ std::vector<Json::Array> split_into_key_requests(const std::set<std::string>& te
     return batches;
 }
 
+/// A key that is a given text, or looks like it.
+struct KeyMatch {
+    std::string text;
+    std::string collection;
+    std::string key;
+    bool exists = false;  // otherwise its record was deleted
+};
+
+/// Searches the index of all collections.  Returns nothing if the node cannot answer now.
 std::optional<std::vector<KeyMatch>> request_key_matches(const Node& node,
                                                          const std::set<std::string>& texts) {
     std::vector<KeyMatch> matches;
@@ -99,23 +109,20 @@ std::optional<std::vector<KeyMatch>> request_key_matches(const Node& node,
     return matches;
 }
 
-std::map<std::string, std::string> find_similar_keys(const Node& node,
-                                                     const std::string& collection,
-                                                     const std::set<std::string>& keys) {
-    std::map<std::string, std::string> similar;
-    if (const auto matches = request_key_matches(node, keys)) {
-        for (const auto& match : *matches)
-            if (match.exists && match.collection == collection && match.key != match.text)
-                similar.emplace(match.text, match.key);
-    } else if (has_read_model(node)) {
-        std::multimap<std::string, std::string> by_look;
-        for (const auto& key : keys) by_look.emplace(text::look_alike_key(key), key);
-        for (const auto& stored : read_listed_keys(node, request_collection(node, collection), {}))
-            for (auto [at, end] = by_look.equal_range(text::look_alike_key(stored)); at != end;
-                 ++at)
-                if (at->second != stored) similar.emplace(at->second, stored);
-    }
-    return similar;
+}  // namespace
+
+std::set<std::string> find_former_keys(const Node& node, const std::string& collection,
+                                       const std::set<std::string>& keys) {
+    auto matches = request_key_matches(node, keys);
+    if (!matches && !has_read_model(node)) return {};
+    if (!matches) matches = request_key_matches(node, keys);  // the node has caught up meanwhile
+    if (!matches)
+        throw RefusedError{"The node cannot say now which records were deleted. Try again."};
+    std::set<std::string> former;
+    for (const auto& match : *matches)
+        if (!match.exists && match.collection == collection && match.key == match.text)
+            former.insert(match.key);
+    return former;
 }
 
 StoredKeys find_stored_keys(const Node& node, const std::set<std::string>& texts) {

@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/submissions.hpp"
+#include "api/admission/submissions.hpp"
 
 #include <algorithm>
 #include <span>
 
+#include "api/admission/contract_guards.hpp"
+#include "api/admission/future_block.hpp"
+#include "api/admission/stop_guard.hpp"
 #include "api/batch_limits.hpp"
-#include "api/contracts/unerased_values.hpp"
 #include "api/handler_checks.hpp"
 #include "api/problems.hpp"
 #include "api/respond.hpp"
-#include "api/status/future_block.hpp"
-#include "api/status/stop_guard.hpp"
+#include "base/loose_json.hpp"
+#include "ledger/actions.hpp"
 #include "ledger/limits.hpp"
 
 namespace api {
@@ -19,6 +21,24 @@ using base::Fault;
 using base::Json;
 
 namespace {
+
+Doubts find_change_doubts(const ledger::Transaction& tx, std::span<const std::string_view> earlier,
+                          const NodeRequest& request) {
+    const auto& view = request.view;
+    if (view.pending.find(tx.id.hash) != nullptr ||
+        std::ranges::none_of(tx.actions, [](const Json& action) {
+            return ledger::find_protocol_action(base::loose::text_or_empty(action, "action"));
+        }))
+        return {};
+    Doubts doubts;
+    // Only an admin may cause the search.  The rules refuse everybody else.
+    if (const auto sender =
+            changes_contract(tx.actions, view) ? find_signer(tx, view.tip->state) : std::nullopt;
+        sender && sender->has_role("admin"))
+        doubts = find_contract_doubts(tx.actions, view);
+    doubts.append_range(doubt_stop(find_network_stop(tx, earlier, view, request.info)));
+    return doubts;
+}
 
 /// Returns a SubmitToken or a refusal.  `earlier` has the tokens before it in its batch.
 Outcome read_submission(std::string_view text, const NodeRequest& request,
@@ -30,14 +50,16 @@ Outcome read_submission(std::string_view text, const NodeRequest& request,
     if (!disclosures.empty() && !request.http.loopback && !request.http.tls)
         return problem(403, "Forbidden", "Send private values only over HTTPS.");
     if (auto refusal = refuse_for_future_block(token, request.view)) return std::move(*refusal);
-    if (auto tx = ledger::parse_tx(token);
-        tx && query_value(request.http.query, "force") != "true") {
-        if (auto refusal = refuse_early_retirement(*tx, request.view)) return std::move(*refusal);
-        if (auto reason = find_network_stop(std::move(*tx), earlier, request.view, request.info);
-            !reason.empty())
-            return problem(kStopsNetwork, std::move(reason));
+    auto force = Force::parse(query_value(request.http.query, "force").value_or(""));
+    if (!force) return bad_request("`force` " + force.error());
+    SubmitToken submission{std::move(token), std::move(disclosures), std::move(*force)};
+    if (auto tx = ledger::parse_tx(submission.token)) {
+        const auto doubts = find_change_doubts(*tx, earlier, request);
+        if (const auto open = submission.force.list_unanswered(doubts); !open.empty())
+            return refuse_doubts(open);
+        submission.transaction = std::make_shared<const ledger::Transaction>(std::move(*tx));
     }
-    return Command{SubmitToken{std::move(token), std::move(disclosures)}};
+    return Command{std::move(submission)};
 }
 
 }  // namespace

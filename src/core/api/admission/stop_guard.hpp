@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The rules allow some changes after which a network stands still, because admins may need them
-// after a theft.  A node refuses such a transaction from its clients unless they insist, so the
-// guard holds for the commands, the page and both libraries.
+// after a theft.  So such a change is only a doubt.
 //
 // The guard knows no list of dangerous actions.  It executes the actions of the protocol, and lets
 // the rules change the list of witnesses until it has settled.  Each list on that way must make a
@@ -13,6 +12,7 @@
 #include <string>
 #include <string_view>
 
+#include "api/admission/doubts.hpp"
 #include "api/status/node_info.hpp"
 #include "base/json.hpp"
 #include "engine/view.hpp"
@@ -38,5 +38,8 @@ std::string find_network_stop(const base::Json::Array& actions, const base::Wall
 /// transaction anyway.
 std::string find_network_stop(ledger::Transaction tx, std::span<const std::string_view> earlier,
                               const engine::View& view, const NodeInfo& info);
+
+/// Takes the result of `find_network_stop`.
+Doubts doubt_stop(std::string reason);
 
 }  // namespace api

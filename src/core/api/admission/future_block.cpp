@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/status/future_block.hpp"
+#include "api/admission/future_block.hpp"
 
 #include <fmt/core.h>
 

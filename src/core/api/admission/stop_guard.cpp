@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/status/stop_guard.hpp"
+#include "api/admission/stop_guard.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -163,6 +163,11 @@ std::string find_network_stop(ledger::Transaction tx, std::span<const std::strin
     const auto before = next.look_ahead();
     next.apply(tx.actions, sender->id);
     return next.look_ahead().explain_stop(before, view, info);
+}
+
+Doubts doubt_stop(std::string reason) {
+    if (reason.empty()) return {};
+    return {Doubt{kStopsNetwork, registers::make_english_sentence(std::move(reason))}};
 }
 
 }  // namespace api

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "read_model/choice_search.hpp"
+#include "read_model/search/choice_search.hpp"
 
 #include <ranges>
 
