@@ -178,7 +178,7 @@ def test_restore_keeps_readers_and_erasures() -> None:
     anna.submit_and_follow({"action": "erase_proof", "no": key, "erased": ["trainee"]})
     page.see_no("Zoë", ".facts")
     assert "Trainee was erased." in restore(page, "Restore revision 2")
-    expect(key, course="First aid II", trainee=[])
+    expect(key, course="First aid II", trainee=None)
 
 
 def test_deleted_record_is_found_and_restored() -> None:

@@ -32,7 +32,8 @@ def check_work_goes_on(node, facts):
     assert "locked" in node.cli("submit", "update_member", f"id={SIGNED}", "locker=1", "reason=A wish", code=1)
 
     assert "10 Harbour Road" in node.cli("history", "members", CORRECTED)
-    node.cli("submit", "--final", "erase_member", f"id={CORRECTED}", 'erased=["street"]', "reason=Request 18")
+    node.cli("submit", "erase_member", f"id={CORRECTED}", 'erased=["street"]', "reason=Request 18",
+             "--force=erases_reasons")
 
     source = pathlib.Path("club_2.jot").read_text().replace("version 2;", "version 3;")
     pathlib.Path("club_3.jot").write_text(source.replace("    amount:", "    note?: string(1..20);\n    amount:"))

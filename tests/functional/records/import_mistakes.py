@@ -15,7 +15,7 @@ rows = [{"id": f"R{row}", "name": "Ann", "born": "", "department": "CS", case["f
 cells = Sheet(node.home, "cells", "register_student")
 cells.write("id,name,Date of birth,department", *(",".join(f'"{cell}"' for cell in row.values()) for row in rows))
 faulty = sum("fault" in case for case in cases.values())
-assert "--force=" in cells.run("--dry-run", code=1).stdout
+assert cells.run("--dry-run", "--json", code=1).stdout.count("--force=") == 3
 faults = cells.expect("--force", new=len(cases) - faulty, faulty=faulty)
 saved = {row["id"]: row for row in json.loads(node.cli("export", "students", "--json"))["rows"]}
 for row, case in cases.items():
