@@ -27,7 +27,8 @@ def _adapt_call(client: Any, function_of: Callable[[str], Document], call: Docum
         if "revision" in call["record"]:
             call |= {"revision": revision, "record": update.strip_record(client, call["record"])}
         place = update.collection, update.make_key(call["record"])
-        call["record"] = made[*place, revision + 1] = complete_record(client, update, call, made.get((*place, revision)))
+        before = made.get((*place, revision))
+        call["record"] = made[*place, revision + 1] = complete_record(client, update, call, before)
     return dict(pad_decimals(function["params"], call))
 
 

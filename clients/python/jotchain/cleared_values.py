@@ -34,7 +34,8 @@ def request_contracts_of(client: Any, collection: str) -> list[Document]:
 
 def _request_schema(client: Any, collection: str) -> Document:
     """An earlier version can have a member under a former name."""
-    owner = min(request_contracts_of(client, collection), key=lambda one: "retired" in one, default={})
+    contracts = request_contracts_of(client, collection)
+    owner: Document = min(contracts, key=lambda one: "retired" in one, default={})
     entry = owner.get("collections", {}).get(collection, {})
     schema: Document = entry.get("schema", {})
     members = schema.get("properties", {})

@@ -137,11 +137,13 @@ def test_public_members_stay_unless_they_are_emptied(client: Client, tmp_path: p
 
 def test_submit_keeps_the_public_members_that_it_does_not_name(register: Node, client: Client) -> None:
     tool = {"shelf": 3, "name": "Axe"}
-    client.submit_and_follow({"action": "create_tool", "record": tool | {"place": "Shed", "maker": "Kern", "prices": []}})
+    client.submit_and_follow({"action": "create_tool",
+                              "record": tool | {"place": "Shed", "maker": "Kern", "prices": []}})
     client.submit_and_follow({"action": "update_tool", "record": tool | {"count": 2}, "revision": 1},
                              {"action": "update_tool", "record": tool | {"place": None}, "revision": 2})
     register.cli("submit", json.dumps({"action": "update_tool", "record": tool | {"prices": ["1.00"]}, "revision": 3}))
-    assert client.record("tools", '[3,"Axe"]') == tool | {"maker": "Kern", "prices": ["1.00"], "count": 2, "revision": 4}
+    kept = {"maker": "Kern", "prices": ["1.00"], "count": 2, "revision": 4}
+    assert client.record("tools", '[3,"Axe"]') == tool | kept
 
 
 def test_an_erased_value_is_none(client: Client) -> None:

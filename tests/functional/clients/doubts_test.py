@@ -22,7 +22,8 @@ collection guests keep history {
     create by clerk; update, erase by clerk with reason;
 }
 """
-SHED = "contract shed version 1; collection tools { key id: string(1..9); size?: string(1..9); create, update by clerk; }"
+SHED = """contract shed version 1;
+collection tools { key id: string(1..9); size?: string(1..9); create, update by clerk; }"""
 CALLERS = "page", "command", "plain", "python", "js"
 Action = dict[str, Any]
 # Returns the code of the doubt, or an empty text.  The second argument has the doubts that are answered.

@@ -21,7 +21,8 @@ students.expect(*options, "--join", "Last name+First name=name", "--header-row",
 assert json.loads(node.cli("export", "students", "--columns", "id,name,born", "--json"))["rows"] == [
     {"id": "007", "name": "Wałęsa Michał", "born": "2004-04-03"}]
 
-faults = students.write("id,name,department", "7,Ann,Art", "AB1,Bo,Art", "АВ1,Cy,Art").expect("--dry-run", new=1, faulty=2)
+faults = students.write("id,name,department", "7,Ann,Art", "AB1,Bo,Art", "АВ1,Cy,Art").expect(
+    "--dry-run", new=1, faulty=2)
 assert 'looks like "007"' in faults[2] and 'looks like "AB1"' in faults[4], faults
 students.expect("--dry-run", "--keep-rows", "2", new=2, faulty=1)
 students.expect("--dry-run", "--force=look_alike", new=3)

@@ -58,7 +58,8 @@ def test_a_stranger_gets_what_the_preview_has_shown(usual_register: Node, tmp_pa
     rows = read_rows(node)
     assert len(rows) == node.get("/v1/records/members")["total"] and DELETED not in rows
     assert (rows[CORRECTED]["City"], rows[ERASED]["Name"]) == ("Århus", "")
-    node.cli("submit", "erase_member", f"id={CORRECTED}", 'erased=["city"]', "reason=Request 18", "--force=erases_reasons")
+    node.cli("submit", "erase_member", f"id={CORRECTED}", 'erased=["city"]', "reason=Request 18",
+             "--force=erases_reasons")
     assert read_rows(node)[CORRECTED]["City"] == ""
 
     # The view may have been switched off since the backup.
