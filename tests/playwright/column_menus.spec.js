@@ -145,7 +145,7 @@ test("an admin changes columns in their headings", async ({office, usualRegister
     await expect(office.locator(".facts.members")).toContainText("Owed1.25");
   });
 
-  await test.step("a view for everyone can limit the result, but not name a private fee", async () => {
+  await test.step("a view for everyone can limit a private number, but not name a private text", async () => {
     async function shareLimit(column) {
       await office.goto(`${node.url}/#records/members?sort=key`);
       await office.getByRole("button", {name: "Filter", exact: true}).click();
@@ -156,16 +156,25 @@ test("an admin changes columns in their headings", async ({office, usualRegister
       await dialog.getByLabel("Name").fill(`High ${column}`);
       await dialog.getByLabel("Everyone").check();
       await dialog.getByRole("button", {name: "Save", exact: true}).click();
+      await dialog.getByRole("button", {name: "Apply the change"}).click();
+      await office
+        .locator("nav")
+        .getByRole("link", {name: `High ${column}`})
+        .click();
+      await expect(office.locator("h1")).toHaveText(`High ${column}`);
+      await expect(office.locator("tr.record").first()).toBeVisible();
     }
     await shareLimit("Owed");
-    await dialog.getByRole("button", {name: "Apply the change"}).click();
-    await office.locator("nav").getByRole("link", {name: "High Owed"}).click();
-    await expect(office.locator("h1")).toHaveText("High Owed");
-    await expect(office.locator("tr.record").first()).toBeVisible();
     await expect(office.getByRole("link", {name: "M005"})).toBeHidden();
     await shareLimit("Fee");
-    await expect(dialog.getByRole("alert")).toContainText("cannot name a private value");
-    await expect(dialog.getByLabel("Everyone")).toBeVisible();
+    await office.goto(`${node.url}/#records/members?sort=key`);
+    await office.getByRole("button", {name: "Filter", exact: true}).click();
+    await dialog.getByLabel("Column").selectOption("Name");
+    await dialog.getByRole("checkbox").first().check();
+    await dialog.getByRole("button", {name: "Apply"}).click();
+    await office.getByRole("button", {name: "Save as view"}).click();
+    await expect(dialog.getByLabel("Name")).toBeVisible();
+    await expect(dialog.getByLabel("Everyone")).toBeHidden();
   });
 });
 

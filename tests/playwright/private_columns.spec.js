@@ -26,7 +26,7 @@ async function changeRegister(node) {
   const fourth = third.replace("version 3", "version 4").replace(locker, "removed locker;");
   for (const source of [third, fourth]) {
     await writeFile(`${node.folder}/next.jot`, source);
-    await node.cli("contract", "register", "next.jot");
+    await node.cli("contract", "register", "next.jot", "--force=values_unconverted");
   }
   await writeFile(`${node.folder}/status.csv`, `id,status,name\nM001,Lapsed,${NAME}\n`);
   await node.cli("import", "status.csv", "--action", "update_member", "--reason", "New", "--yes");

@@ -3,14 +3,15 @@
 
 #include <termios.h>
 #include <unistd.h>
-#include <algorithm>
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
 #include "api/admission/doubts.hpp"
 #include "client/changes/rule_changes.hpp"
 #include "client/client.hpp"
+#include "client/errors.hpp"
 #include "client/open_changes.hpp"
 #include "client/submitting/writing.hpp"
 #include "client/wallets/wallet_files.hpp"

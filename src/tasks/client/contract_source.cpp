@@ -51,15 +51,13 @@ std::string find_mismatch_in(int generation, lang::OperandOrder order, const Jso
     return {};
 }
 
-/// The compiler takes any label.
-void warn_of_unknown_zone(const Source& source) {
+/// The compiler takes any label.  Without its zone, each command would read times in its own.
+void check_zone(const Source& source) {
     for (const auto& label : source.contract.file.labels)
         if (label.language == registers::kZoneLanguage && !zones::is_known_name(label.text))
-            logging::write_note(
-                fmt::format("warning: {} names the unknown time zone {}. The "
-                            "register would then have no zone, and each command "
-                            "would use that of its machine. Write a name such as Europe/Berlin.",
-                            source.file, base::quote_json(label.text)));
+            throw RefusedError{fmt::format(
+                "{} names the unknown time zone {}. Write a name such as Europe/Berlin.",
+                source.file, base::quote_json(label.text))};
 }
 
 Source compile_user_file(const std::string& file, int generation, bool may_be_old) {
@@ -72,7 +70,7 @@ Source compile_user_file(const std::string& file, int generation, bool may_be_ol
         source.contract = std::move(*contract);
         for (const auto& warning : source.contract.warnings)
             logging::write_note(lang::format_diagnostic(warning, source.text, file));
-        warn_of_unknown_zone(source);
+        if (!may_be_old) check_zone(source);
         return source;
     }
     std::string errors;

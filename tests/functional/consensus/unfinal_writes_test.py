@@ -135,7 +135,8 @@ def test_the_plain_api_answers_only_with_final_data(stall):
 
 def test_rights_and_erasures_follow_the_newest_block(stall):
     assert stall.read(f"members/{CORRECTED}")[1]["name"]
-    stall.write_block("submit", "erase_member", f"id={CORRECTED}", 'erased=["name"]', "reason=Asked")
+    stall.write_block("submit", "erase_member", f"id={CORRECTED}", 'erased=["name"]', "reason=Asked",
+                      "--force=erases_reasons")
     record = stall.read(f"members/{CORRECTED}")[1]
     assert (record["name"], record["_missing"]["name"]) == (None, "erased") and record["city"]
     take = {"action": "staff.set_roles", "wallet": stall.account.wallet, "give": [], "take": ["reads_members"]}

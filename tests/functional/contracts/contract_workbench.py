@@ -87,6 +87,9 @@ for time in "2027-02-30", "2027-03-01T24:00:00Z", "1969-12-31", "soon":
 
 [node] = create_network()
 node.start("--alone")
+mistyped = FOLDER / "mistyped.jot"
+mistyped.write_text(SOURCE + 'labels "x-zone" { instruments: "Europe/Berln"; }')
+assert 'unknown time zone "Europe/Berln"' in node.cli("contract", "register", mistyped, code=1)
 node.cli("contract", "register", source)
 function = node.get("/v1/functions/create_instrument")
 assert (function["description"], function["examples"]) == ("A measuring instrument.", [{"record": RECORD}]), function
