@@ -116,7 +116,14 @@ test("a private column is a whole column", async ({office, usualRegister: node})
   });
 
   await test.step("the erasure of the person reaches it", async () => {
-    await node.cli("submit", "erase_member", "id=M001", 'erased=["name"]', "reason=Asked");
+    await node.cli(
+      "submit",
+      "erase_member",
+      "id=M001",
+      'erased=["name"]',
+      "reason=Asked",
+      "--force=erases_reasons",
+    );
     await expect(office.locator("h1")).toHaveText("Unnamed view");
     await expect(office.getByText("The filter for Name no longer applies.")).toBeVisible();
     await expect(office.locator("body")).not.toContainText("Quirin");
