@@ -89,8 +89,9 @@ TEST(OddRows, include_all_that_follows_a_table_without_looking_like_it) {
         "Name,Hours,Pay\nAnna Berg,3,23\nTom Fuchs,7,41\nLea Roth,2,17\nJan Vogel,9,58\n";
     EXPECT_THAT(describe_blocks(pay + "\nLast year,40,300\nPlan,45,320\n"),
                 ElementsAre("A1:C8 2-5 odd 7 odd 8"));
+    // Without a gap, the words could be a record's, so they are a question.
     EXPECT_THAT(describe_blocks(pay + "Room,Seats,Rent\nHall,80,200\n"),
-                ElementsAre("A1:C7 2-5 odd 6 odd 7"));
+                ElementsAre("A1:C7 2-7 kept 6 text_row"));
     EXPECT_THAT(describe_blocks(pay + "Team Nord,21,139\nMia Kern,4,36\n"),
                 ElementsAre("A1:C7 2-5,7 odd 6"));
     EXPECT_THAT(describe_blocks(pay + "Ute Alt,,\n\nMia Kern,4,36\n"),
