@@ -43,9 +43,10 @@ async function startJob(source: Source, sheet: PlannedSheet): Promise<Job> {
   return new Job(source);
 }
 
-/** The proposal has named these cells, so the import does not ask again. */
+/** The proposal has shown these cells and rows, so the import does not ask again. */
+const ACCEPTED_WARNINGS = ["rounded", "emptied", "unusual_row"];
 const hasOnlyAcceptedWarnings = (row: Row): boolean =>
-  isChange(row) && !!row.finding.warnings?.every(({code}) => ["rounded", "emptied"].includes(code));
+  isChange(row) && !!row.finding.warnings?.every(({code}) => ACCEPTED_WARNINGS.includes(code));
 
 function RunningJob({job, isProposed, onBack, onDone}: SheetProps & {job: Job}): JSX.Element {
   const phase = job.phase.value;
