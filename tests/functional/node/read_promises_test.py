@@ -59,7 +59,6 @@ FALSIFIED = {
         "a write without its erasure": [read(Kind.PLAIN_LIST, Answer({"a": WRITTEN, "b": WRITTEN}))],
         "an erasure without its write": [read(Kind.LIST, ERASED_AHEAD)],
         "an erasure before its block": [read(Kind.PLAIN_LIST, ERASED_AHEAD, tip=BLOCKS[3])],
-        "a final erasure without its write": [read(Kind.PLAIN_LIST, ERASED_AHEAD, final=BLOCKS[4], is_steady=True)],
         "an erasure that nobody sent": [read(Kind.RECORD, Answer({"b": ERASED}))],
         "a write applies twice": [read(Kind.RECORD, Answer({"a": Note(2, has_text=True)}))],
         "a write before its block": [read(Kind.RECORD, Answer({"a": WRITTEN}), tip=BLOCKS[1], is_steady=True)],
@@ -107,6 +106,11 @@ def test_an_allowed_history_breaks_no_promise(case: str) -> None:
 def test_a_false_read_breaks_only_its_promise(promise: str, case: str) -> None:
     reads = FALSIFIED[promise][case]
     assert find_broken_promises(make_history(reads)) == [(promise, reads[-1])]
+
+
+def test_a_final_erasure_without_its_write_breaks_two_promises() -> None:
+    false = read(Kind.PLAIN_LIST, ERASED_AHEAD, final=BLOCKS[4], is_steady=True)
+    assert find_broken_promises(make_history([false])) == [(ONE_BLOCK, false), (SAME_NODE, false)]
 
 
 def test_the_manual_states_the_promises_that_are_checked() -> None:
