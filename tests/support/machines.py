@@ -91,7 +91,7 @@ PEBBLE_OPTIONS = "--acme", "https://pebble:14000/dir", "--acme-root", "/root/peb
 def fetch_https(url: str, body: bytes | None = None, headers: dict[str, str] | None = None,
                 authority: pathlib.Path = ROOT_CERTIFICATE) -> tuple[int, bytes]:
     try:
-        response = open_https(authority).open(urllib.request.Request(url, body, headers or {}), timeout=120)
+        response = open_https(authority).open(urllib.request.Request(url, body, headers or {}), timeout=300)
     except urllib.error.HTTPError as error:
         response = error
     with response:

@@ -17,6 +17,9 @@ namespace setup {
 
 namespace {
 
+/// The answer comes when the node listens, and the node may first download a snapshot.
+constexpr int kStartSeconds = 3'600;
+
 /// Returns a file of the web application.  The HTML loads setup.js instead of main.js.
 api::Response find_setup_file(const api::Request& request) {
     constexpr std::string_view kFolder = "/app/";
@@ -52,13 +55,20 @@ SetupServer::SetupServer(base::Json choices)
     : choices_{std::move(choices)},
       secret_{make_link_secret()},
       link_{base::sha256(secret_), {std::numeric_limits<std::int64_t>::max()}, ""},
-      server_{{.address = random_loopback_address(), .port = 0, .threads = 1},
+      server_{{.address = random_loopback_address(),
+               .port = 0,
+               .threads = 1,
+               .response_seconds = kStartSeconds},
               std::bind_front(&SetupServer::handle, this)} {}
 
 SetupServer::SetupServer(base::Json choices, SetupLink link, int port)
     : choices_{std::move(choices)},
       link_{std::move(link)},
-      server_{{.address = "127.0.0.1", .port = port, .threads = 1, .is_behind_proxy = true},
+      server_{{.address = "127.0.0.1",
+               .port = port,
+               .threads = 1,
+               .response_seconds = kStartSeconds,
+               .is_behind_proxy = true},
               std::bind_front(&SetupServer::handle, this)} {}
 
 std::string SetupServer::link() const { return write_setup_link(server_.local_url(), secret_); }

@@ -1,9 +1,12 @@
 """`jotchain setup` creates a closed network.  `join --detach` of a wallet that is not admitted
 prints the code and returns, and the node starts by itself after the admission."""
 import atexit
+import concurrent.futures
 import json
 import re
+import signal
 import subprocess
+import time
 import urllib.error
 import urllib.request
 
@@ -29,7 +32,15 @@ def ask_setup(body: dict | None = None) -> dict:
 
 choices = {"name": "registry", "template": "faculty", "token": Wallet("alice").wallet_token()}
 assert "true or false" in ask_setup(choices | {"closed": "yes"})["detail"]
-assert "link" in ask_setup(choices)
+# A slow machine needs longer to start the node than the API allows for an answer.
+with concurrent.futures.ThreadPoolExecutor() as threads:
+    answer = threads.submit(ask_setup, choices)
+    while not (founder.home / "registration_blocks.torrent").exists() and not answer.done():
+        time.sleep(0.001)
+    founder.process.send_signal(signal.SIGSTOP)
+    time.sleep(31)
+    founder.process.send_signal(signal.SIGCONT)
+    assert "link" in answer.result(), answer.result()
 assert founder.wait_until_ready().get("/v1/network")["closed"]
 
 newcomer.cli("wallet", "import", TESTS / "keys/bob.pem")

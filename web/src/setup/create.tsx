@@ -20,6 +20,7 @@ import {
   type ByLanguage,
   type Offer,
   type Template,
+  START_SECONDS,
   callSetup,
   enterOffice,
   explainRefusal,
@@ -73,9 +74,10 @@ async function createNetwork({person, template, ...choices}: Plan, offer: Offer)
     name: person.name,
     organisation: choices.organisation?.id,
   });
-  const addresses = await callSetup({...choices, token, template: template.name}).catch(
-    explainRefusal,
-  );
+  const addresses = await callSetup(
+    {...choices, token, template: template.name},
+    START_SECONDS,
+  ).catch(explainRefusal);
   if (offer.public) await enterOffice(person);
   else linkToOffice(addresses, t.setup.created);
 }

@@ -25,9 +25,15 @@ import {
   readLabel,
   readOrganisation,
 } from "./fields";
-import {type Joining, callSetup, enterOffice, explainRefusal, linkToOffice, pause} from "./steps";
-
-const START_SECONDS = 3600; // The node may first download a snapshot.
+import {
+  type Joining,
+  START_SECONDS,
+  callSetup,
+  enterOffice,
+  explainRefusal,
+  linkToOffice,
+  pause,
+} from "./steps";
 
 /** The wait can take days, so the page forgets the key as a session does. */
 const manager = signal<Person | undefined>(undefined);

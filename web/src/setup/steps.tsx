@@ -59,6 +59,9 @@ export const isInOffice = signal(false);
 export const pause = (): Promise<void> =>
   new Promise((resolve) => void setTimeout(resolve, POLL_MS));
 
+/** The server answers the last request when the node listens, which can follow a long download. */
+export const START_SECONDS = 3600;
+
 export const callSetup = (body?: object, timeoutSeconds = 60) =>
   client.transport.request("/setup", {body, token: secret.value, timeoutSeconds, retrySeconds: 0});
 
