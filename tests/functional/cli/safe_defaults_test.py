@@ -109,6 +109,18 @@ def test_no_export_becomes_a_file_of_the_node(usual_register: Node, name: str) -
     (node.home / "members.csv").unlink()
 
 
+def test_an_export_and_the_result_of_an_import_do_not_replace_each_other(usual_register: Node) -> None:
+    node, result = usual_register, pathlib.Path("again.result.csv")
+    node.cli("export", "payments", "-o", "again.csv")
+    command = "import", "again.csv", "--action", "create_payment", "--yes"
+    node.cli(*command)
+    receipts = result.read_bytes()
+    assert "--force" in node.cli("export", "payments", "-o", result, code=2)
+    assert result.read_bytes() == receipts
+    node.cli("export", "payments", "-o", "other.csv")
+    assert "is not the result of an import" in node.cli(*command, "--result", "other.csv", code=2)
+
+
 def test_other_commands_replace_only_their_own_files(usual_register: Node) -> None:
     wallet = shutil.copy(usual_register.home / "wallet.jwe", "copy.jwe")
     for number, command in enumerate([("proof", "members/M001", "-o"), ("network", "trust", "-o")]):

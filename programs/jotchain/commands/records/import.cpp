@@ -14,6 +14,7 @@
 
 #include "cli/common_options.hpp"
 #include "client/errors.hpp"
+#include "client/files/earlier_output.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "contract/disclosure.hpp"
@@ -70,7 +71,7 @@ std::string choose_result_path(const TableImportOptions& options, tables::FileFo
             (format.sheets.size() > 1 ? '.' + format.sheet : "") + ".result.csv");
     if (std::error_code ignored; std::filesystem::equivalent(options.file, options.result, ignored))
         throw UsageError{"--result would replace the file that is imported. Choose another name."};
-    if (!is_import_result(options.result))
+    if (!may_replace_with_import_result(options.result))
         throw UsageError{options.result + " exists, and is not the result of an import. Choose "
                                           "another name with --result."};
     return options.result;

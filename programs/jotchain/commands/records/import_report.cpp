@@ -6,11 +6,9 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
-#include <filesystem>
 #include <utility>
 
 #include "client/private_values.hpp"
-#include "client/user_files.hpp"
 #include "csv/table.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "registers/cell.hpp"
@@ -116,12 +114,6 @@ std::string quote_option_value(const std::string& value) {
     std::string word = "'";
     for (const char c : value) word += c == '\'' ? "'\\''" : std::string{c};
     return word + '\'';
-}
-
-bool is_import_result(const std::string& path) {
-    if (!std::filesystem::is_regular_file(path) || std::filesystem::is_empty(path)) return true;
-    const auto start = InputFile{path}.read_piece(64);
-    return start.contains("result") && start.contains("message") && start.contains("transaction");
 }
 
 void require_answers(const std::vector<tables::Question>& questions) {

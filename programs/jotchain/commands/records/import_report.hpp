@@ -9,9 +9,6 @@ namespace programs {
 /// Prints the open questions with their choices to stderr.  Throws UsageError if there are any.
 void require_answers(const std::vector<tables::Question>& questions);
 
-/// Whether an import may write its result to this file.
-bool is_import_result(const std::string& path);
-
 /// Returns the value as one word for a shell.
 std::string quote_option_value(const std::string& value);
 

@@ -27,18 +27,36 @@ std::string identify_output(std::string_view start) {
     return std::string{take_until(start.starts_with('{') ? ':' : '\n')};
 }
 
+/// Returns an empty text if nothing would be lost at `path`.
+std::string read_output_start(const std::string& path) {
+    if (!std::filesystem::is_regular_file(path)) return {};
+    return std::string{InputFile{path}.read_piece(kOutputStartBytes)};
+}
+
+/// Its separator is that of the imported file.
+bool is_import_result(std::string_view start) {
+    const auto header = start.substr(0, 64);
+    return header.contains("result") && header.contains("message") &&
+           header.contains("transaction");
+}
+
 }  // namespace
+
+bool may_replace_with_import_result(const std::string& path) {
+    const auto old = read_output_start(path);
+    return old.empty() || is_import_result(old);
+}
 
 bool may_replace(const std::string& path, std::string_view start) {
     namespace fs = std::filesystem;
-    const auto status = fs::status(path);
-    if (!fs::is_regular_file(status) || fs::is_empty(path)) return true;
-    const auto old = InputFile{path}.read_piece(kOutputStartBytes);
+    const auto old = read_output_start(path);
+    if (old.empty()) return true;
     // A table can have got other columns.  Spreadsheet programs make no file that others cannot
     // read.
     constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
     if (start.starts_with(kByteOrderMark) && old.starts_with(kByteOrderMark) &&
-        status.permissions() == (fs::perms::owner_read | fs::perms::owner_write))
+        !is_import_result(old) &&
+        fs::status(path).permissions() == (fs::perms::owner_read | fs::perms::owner_write))
         return true;
     return identify_output(old) == identify_output(start);
 }

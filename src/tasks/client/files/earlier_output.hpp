@@ -15,6 +15,8 @@ inline constexpr std::size_t kOutputStartBytes = 64 << 10;
 /// `start`: a workbook that no spreadsheet program has saved, an exported CSV file, a token of the
 /// same type, or a text with the same first line or first member.
 bool may_replace(const std::string& path, std::string_view start);
+/// Returns true if nothing would be lost at `path`, or if that file is the result of an import.
+bool may_replace_with_import_result(const std::string& path);
 
 /// Calls `write_text` if `may_replace` allows it, and otherwise throws UsageError.
 void write_output(const std::string& path, std::string_view text);
