@@ -443,10 +443,8 @@ constexpr std::array kEndpoints{
     Endpoint{"POST", "/v1/keys", find_keys, anyone,
              "Finds the keys of records that are the given texts, or look like them.",
              "application/json"},
-    Endpoint{
-        "POST", "/v1/identifiers/{collection}", list_next_identifiers, anyone,
-        "Returns the next numbers of a key or a unique column, and finds likely typing errors.",
-        "application/json"},
+    Endpoint{"POST", "/v1/identifiers/{collection}", list_next_identifiers, anyone,
+             "Returns the next numbers of a key or a unique column.", "application/json"},
     Endpoint{"GET", "/v1/transactions", list_transactions, anyone,
              "Lists the transactions in blocks, newest first."},
     Endpoint{"GET", "/v1/history/{collection}/{key}", list_versions, anyone,

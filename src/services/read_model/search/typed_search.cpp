@@ -21,7 +21,7 @@ constexpr std::size_t kSearchedTokensMax = 16;
 constexpr std::size_t kTokensOfValueMax = 6;  // as in `10 de marzo de 2026 12:00`
 constexpr std::string_view kAnyDay = "....-..-..";
 
-/// The beginnings of texts such as 2026-03-10T12:00:00.  A dot stands for any digit.
+/// The beginnings of texts such as 2026-03-10T12:00:00.  A dot matches any digit.
 using TimePatterns = std::set<std::string>;
 
 TimePatterns read_partial_date(const text::DateParts& parts) {

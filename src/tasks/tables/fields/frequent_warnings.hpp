@@ -6,7 +6,7 @@
 
 namespace tables {
 
-/// Nobody reads a warning that stands in many rows.  If it is about the look of a whole column,
+/// Nobody reads a warning that many rows have.  If it is about the look of a whole column,
 /// only the first row keeps it, with the number of the others.  Each doubt stays.
 void merge_frequent_warnings(std::vector<ImportRow>& rows);
 

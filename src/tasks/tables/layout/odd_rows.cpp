@@ -350,7 +350,7 @@ class OddRowFinder {
         const auto label = read_label(index);
         const bool is_sentence = std::ranges::count(label, ' ') >= kSentenceSpacesMin &&
                                  usual.count_outline(label) == 0 && is_at_edge(index);
-        // Beside a sparse first column, the headings would stand in that one.
+        // A sheet with a sparse first column has its headings there, and not among the names.
         const bool is_name = row.label == lead_ && lead_ > body_.begin &&
                              usual.look == CellLook::words && usual_[body_.begin].count > 0;
         if (is_name && !is_sentence) return false;

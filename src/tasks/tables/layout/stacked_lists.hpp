@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads several lists with the same headings as one sheet.  They stand beside or below each other,
+// Reads several lists with the same headings as one sheet.  They are beside or below each other,
 // and each can have a title above its headings.
 //
 // The name of that sheet says where the first headings are, so an import needs no further option.
