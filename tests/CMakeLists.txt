@@ -210,7 +210,7 @@ jot_add_test(pentest_brief functional ${python} ${root}/tests/pentest/brief.py $
 set_tests_properties(sim_attacks sim_attacks_version_1 sim_scenarios sim_scenarios_version_1 simulated_networks_first
     simulated_networks_second random_lives random_lives_second two_worlds office_wide_register
     office_organisations office_members office_certificates office_tabs office_register office_designer
-    second_client_random second_client_files libraries_install record_certificates bad_days_short docs_verify
+    second_client_random second_client_files libraries_install record_certificates docs_verify
     secrets_never_leak node_killed second_copy swarm_reconnects metrics_alerts storage_restart finality_recover
     status_problems package_mixed package_upgrades package_installs source_installs
     archive_other_releases server_releases four_sites four_sites_https bad_days_lone
@@ -219,6 +219,8 @@ set_tests_properties(pentest_brief second_client_simulated lint_catches PROPERTI
 # These run whole demos.  Miners give way to other programs, so beside nine tests a demo could miss its deadlines.
 set_tests_properties(readme_commands PROPERTIES PROCESSORS 7 COST 2000)
 set_tests_properties(demo_story PROPERTIES PROCESSORS 3 COST 2000)
+# Its programs write and read until the nodes have recovered, so it takes much more processor time on a busy machine.
+set_tests_properties(bad_days_short PROPERTIES PROCESSORS 7 COST 2000)
 # Each of these tests uses up to four of the eleven default ports.  Without a network namespace for each, they run one
 # after the other.
 execute_process(COMMAND unshare --net true RESULT_VARIABLE lacks_namespaces OUTPUT_QUIET ERROR_QUIET)

@@ -11,8 +11,8 @@ set(both_tiers vectors compiler_destroys_once)
 
 # CI runs one share for each commit.  These tests are slow, and rarely break.  A test of a threat, of an earlier
 # release, or of a standard in docs/AUDITING.md cannot be here.  The first two shares have fewer tests, because their
-# fuzz tests take longer to build.  The time that scripts/test shows for a test with Chromium can lack the processes of
-# its pages.
+# fuzz tests take longer to build, and the last two have no fuzz tests.  The time that scripts/test shows for a
+# test with Chromium can lack the processes of its pages.
 set(share_1
     # Simulations, and the second client
     simulated_networks_first simulated_networks_second second_client_simulated sim_scenarios sim_scenarios_version_1
@@ -20,10 +20,7 @@ set(share_1
     # The manual
     demo_built readme_commands docs_proof docs_verify organisation_life replicate_tutorial trial_timber
     # Commands and queries
-    cli_closed cli_completion contract_dev lists_changing register_queries register_types
-    # The days of an office
-    buttons button_interrupted
-    correct_register daily_work documents faculty_years large_register table_certificate trial_training)
+    cli_closed cli_completion contract_dev lists_changing register_queries register_types)
 set(share_2
     # Packages and servers
     package_content package_released compose_runs image_runs server_office setup_server
@@ -36,8 +33,7 @@ set(share_3
     office_grid office_held_keys office_import_questions office_lots office_obstacles office_organisations office_rights
     office_cell_states office_tabs office_texts office_type_change office_week office_wide_register
     organisation_asks_again own_organisation page_verify private_columns rights_page sharing three_organisations
-    further_server split_changes
-    linked_certificates linked_search page_key_sizes second_year who_has_read writing_rights page_budgets plain_page)
+    further_server split_changes)
 set(share_4
     # Libraries, keys and proofs
     client_js_types clients_files clients_organisations clients_sign_offs final_receipt keys_jwks libraries_install
@@ -52,13 +48,23 @@ set(share_4
     sign_on_students sign_on_tokens faculty_term
     # Tools
     lint_catches)
+set(share_5
+    # From a workbook to a register
+    first_week new_register later_changes proposal_questions sheet_picture identifiers cases typed_work behind_caddy
+    linked_certificates linked_search page_key_sizes second_year who_has_read writing_rights page_budgets plain_page)
+set(share_6
+    # The days of an office
+    buttons button_interrupted correct_register daily_work documents faculty_years large_register table_certificate
+    trial_training
+    # Nodes
+    random_lives_second archive_runs key_sizes split_retries unfinal_writes)
 
 # These try more cases if JOT_LONG_TESTS is set.
 set(more_cases backups_many bad_days_lone bad_days_short libraries_install plain_api snapshot_join statement_falsified
     store_killed sign_on_students store_power_cut verify_file)
 
 set_property(TEST ${first_tier} APPEND PROPERTY LABELS first)
-foreach(label share_1 share_2 share_3 share_4 more_cases)
+foreach(label share_1 share_2 share_3 share_4 share_5 share_6 more_cases)
     set_property(TEST ${${label}} APPEND PROPERTY LABELS ${label})
 endforeach()
 get_directory_property(tests TESTS)

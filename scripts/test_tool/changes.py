@@ -29,7 +29,7 @@ TESTS_BY_PATH = {
     r".*[.]md": "document_links reference_pages release_numbers",
 }
 RECENT_COMMITS = 30  # One push has several commits, and CI runs only for the last one.
-EDITED_TESTS_MAX = 8  # for the commits before the last one, so that CI keeps its time
+EDITED_TESTS_MAX = 4  # for the commits before the last one, so that CI keeps its time
 INCLUDE = re.compile(r'^#include "(\w+)/', re.MULTILINE)
 
 

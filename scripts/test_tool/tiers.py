@@ -10,9 +10,9 @@ from .changes import find_edited_tests, find_unreleased_files, list_recent_chang
 from .ctest import FIRST_TIER, list_tests
 from .run import Run
 
-SHARES = 4  # as in tests/tiers.cmake
+SHARES = 6  # as in tests/tiers.cmake
 SHARE_LABELS = {f"share_{number + 1}" for number in range(SHARES)}
-# The fuzz tests of a share use the same modules, so that few must be built.  The last share has all others.
+# The fuzz tests of a share use the same modules, so that few must be built.  The next share has all others.
 FUZZ_SHARES = [("assembler", "compiler", "image"), ("http", "statement"), ("ods", "sheet", "xlsx")]
 # Minutes of processor time for the tests, on a slow machine.  Caches do not change these times.
 FIRST_BUDGET, SECOND_BUDGET, SHARE_BUDGET = 10, 46, 16
@@ -27,7 +27,8 @@ def find_share() -> int:
 
 def list_fuzz_tests(share: int) -> list[str]:
     present = {path.name.removesuffix("_fuzz.cpp") for path in Path("tests/fuzz").glob("*_fuzz.cpp")}
-    return sorted([*FUZZ_SHARES, present.difference(*FUZZ_SHARES)][share - 1])
+    shares = [*FUZZ_SHARES, present.difference(*FUZZ_SHARES)]
+    return sorted(shares[share - 1]) if share <= len(shares) else []
 
 
 def choose_files_for_clang_tidy() -> list[str]:
@@ -86,7 +87,7 @@ def run_second_tier(run: Run, share: int, has_fixed_tests: bool = True) -> None:
             run.check("includes", *NICE, "scripts/lint", "--only=includes")
             if paths := choose_files_for_clang_tidy():
                 run.check("clang-tidy", *NICE, "scripts/lint", "--only=clang-tidy", *paths)
-        return run.check("build for fuzzing", *NICE, "scripts/fuzz", "--build", *fuzzed)
+        return bool(fuzzed) and run.check("build for fuzzing", *NICE, "scripts/fuzz", "--build", *fuzzed)
 
     with concurrent.futures.ThreadPoolExecutor() as threads:
         can_fuzz = threads.submit(work_beside_the_tests)
@@ -97,7 +98,7 @@ def run_second_tier(run: Run, share: int, has_fixed_tests: bool = True) -> None:
         if names:
             run.note_budget(f"processor time of the tests of {what}", sum(seconds.get(one, 0) for one in names), budget)
     run.notes += [f"== Share {share} of {SHARES} has run. `scripts/test --share {share}` repeats it.",
-                  *textwrap.wrap(" ".join(sorted(rotating)), 120), "Fuzz tests: " + " ".join(fuzzed)]
+                  *textwrap.wrap(" ".join(sorted(rotating)), 120), "Fuzz tests: " + (" ".join(fuzzed) or "none")]
     if edited:
         run.notes += ["== These tests of other shares have run too, because their files have changed:",
                       *textwrap.wrap(" ".join(sorted(edited)), 120)]
