@@ -100,18 +100,18 @@ page.click("Create the network")
 page.see("Your network is ready")
 wait_for("the second tab", opened.exists)
 setup_origin, node.api = node.api, (node.home / "api.url").read_text().strip()
-assert opened.read_text().startswith(f"{node.api}/#sign-in\n") and "socket:" not in opened.read_text()
+assert opened.read_text().startswith(f"{node.api}/#sign-in/own\n") and "socket:" not in opened.read_text()
 assert all(url.startswith(setup_origin) for url in page.requested() if url.startswith("http") and first.api not in url)
 page.see(f"https://office.test:{node.api.rpartition(':')[2]}/#welcome/join")
 page.see("browsers warn about it")
 page.check_accessibility("setup_invite")
-assert page.run("document.querySelector('a.main').href") == f"{node.api}/#sign-in"
+assert page.run("document.querySelector('a.main').href") == f"{node.api}/#sign-in/own"
 assert page.run("!!document.querySelector('.qr')")
 READS = ["reads_degree_awards_certificates", "reads_results", "reads_students", "reads_students_certificates"]
 assert read_roles() == {"Anna Lindqvist": ["admin", "officer", *READS, "registrar"],
                         "Node 1": ["miner", "publisher", "reads_confidential_ballots", *READS, "witness"]}, read_roles()
 requests = [event["params"]["request"] for event in browser.events if event["method"] == "Network.requestWillBeSent"]
-posted, = (one["postData"] for one in requests if one["url"].endswith("/setup") and one["method"] == "POST")
+posted, = (one["postData"] for one in requests if "/setup" in one["url"] and one["method"] == "POST")
 assert set(json.loads(posted)) == {"closed", "name", "template", "token"} and PASSPHRASE not in posted
 assert node.get("/v1/welcome")["closed"], "the page recommends a closed network"
 
@@ -124,6 +124,8 @@ guest = Page(browser, node, "#welcome/join")
 make_wallet(guest, "Ivo Petrov")
 page.click("Go to your office")
 page.see("Open your wallet")
+assert page.run("document.querySelector('input[name=own]').checked"), "the tick of the setup counts"
+page.click("This is my own computer")
 page.open_wallet(file)
 page.click("Answer")
 page.click("It is the same")

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import {computed, effect, signal} from "@preact/signals";
 import {render} from "preact";
-import {startSessions, watchAddress} from "./account/session";
+import {startSessions, watchAddress} from "./account/start";
 import {App} from "./shell/app";
 import {hasOpenChanges} from "./state/change_list";
 import {waitUntil} from "./state/wait_until";

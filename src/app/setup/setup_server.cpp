@@ -100,7 +100,8 @@ void SetupServer::handle(const api::Request& request, const http::Respond& respo
     if (request_)
         return respond(
             api::problem(409, "Conflict", "The request of another page is being answered."));
-    request_ = SetupRequest{request.body, respond};
+    request_ = SetupRequest{request.body, respond,
+                            api::query_value(request.query, "own_computer") == "true"};
     has_request_.notify_one();
 }
 

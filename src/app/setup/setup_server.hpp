@@ -31,6 +31,7 @@ class SetupServer {
     struct SetupRequest {
         std::string body;
         http::Respond respond;
+        bool is_own_computer = false;  // the person has ticked that, and signs in at another origin
     };
 
     /// Starts to listen.  Throws std::system_error.

@@ -4,17 +4,17 @@
 import {type ComponentChildren as Children, type VNode, render} from "preact";
 import {useLayoutEffect, useRef} from "preact/hooks";
 
-/** Home has not loaded pages.css.  The shadow hides the records. */
+/** Home has not loaded pages.css.  */
 const STYLE = {
   display: "grid",
   gap: "var(--s4)",
   width: "30rem",
   padding: "var(--s6)",
   borderRadius: "var(--r3)",
-  boxShadow: "0 0 0 100vmax var(--paper)",
 };
 
 const root = document.body.appendChild(document.createElement("div"));
+root.id = "cover";
 
 export function Cover({title, children}: {title: string; children: Children}): VNode {
   const dialog = useRef<HTMLDialogElement>(null);
@@ -25,7 +25,11 @@ export function Cover({title, children}: {title: string; children: Children}): V
   useLayoutEffect(() => {
     const element = dialog.current!;
     show();
-    return () => element.close(); // This gives the focus back.
+    document.body.classList.add("covered");
+    return () => {
+      document.body.classList.remove("covered");
+      element.close(); // This gives the focus back.
+    };
   }, []);
   return (
     <dialog

@@ -36,7 +36,7 @@ export function LockScreen({name, hasPasskey, unlock}: Props): VNode {
         }
       </CardForm>
       <div class="buttons">
-        <Button icon="lock" onClick={() => signOut()}>
+        <Button icon="lock" onClick={signOut}>
           {t.account.signOut}
         </Button>
       </div>

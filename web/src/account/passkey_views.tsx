@@ -30,7 +30,9 @@ export function PasskeyChoice() {
   ) : (
     <label class="tickbox">
       <input type="checkbox" name="passkey" />
-      {t.account.usePasskey}
+      <span>
+        {t.account.usePasskey} <small>{t.account.safariForgets}</small>
+      </span>
     </label>
   );
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What this browser remembers for all its users.
 import {effect, signal} from "@preact/signals";
+import "../state/blocked_storage";
 
 /** Returns a signal that is kept in the browser's storage, and is the same in all tabs. */
 export function createPreference(key: string, fallback = "") {

@@ -45,11 +45,11 @@ function OwnWallet() {
       [t.members.roles, describeDuties(roles)],
       [t.members.mayRead, describeReading(roles)], [t.labels.id, <code>{id}</code>]]}/>
     <div class="buttons">
-      <Button icon="lock" onClick={() => signOut()}>{t.account.signOut}</Button>
+      <Button icon="lock" onClick={signOut}>{t.account.signOut}</Button>
       {client.signer instanceof LockableWallet &&
         <Button onClick={setTabApart}>{t.account.otherWallet}</Button>}
     </div>
-    {client.signer?.logOut && <p class="hint">{t.account.signsOutAllTabs}</p>}
+    <p class="hint">{t.account.signsOutAllTabs}</p>
   </>;
 }
 

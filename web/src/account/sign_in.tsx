@@ -4,7 +4,7 @@ import {WALLET_BYTES_MAX} from "jotchain/wallet_file";
 import {useState} from "preact/hooks";
 import {findOwner} from "../members/common";
 import {isOutside, nameOf, welcome} from "../state/network";
-import {navigate} from "../state/router";
+import {navigate, route} from "../state/router";
 import {client, walletId} from "../state/session";
 import {t} from "../texts";
 import "../texts/en/account";
@@ -16,7 +16,7 @@ import {Card, CardForm, Input} from "./card";
 import {FieldError, readBlockTime} from "./failures";
 import {type OpenedFile, openFile} from "./new_wallet";
 import {OwnComputerChoice, ownComputer} from "./own_files";
-import {isApart, signInForAllTabs} from "./own_session";
+import {isApart, makeEntrant} from "./own_session";
 import {PasskeyButtons, PasskeyChoice, offerPasskey} from "./passkey_views";
 import {keptWallets} from "./passkeys";
 import {forgetFile, rememberedFile, rememberedName} from "./preferences";
@@ -47,10 +47,9 @@ async function signInOrExplain(wallet: Wallet) {
 
 /** Leads a wallet that the network does not know to the request to join, and returns false then. */
 async function signInOrApply(opened: OpenedFile, isOwn: boolean) {
-  if (!isOwn && !isApart()) ownComputer.value = "";
-  if (await (isOwn ? signInForAllTabs(opened, signInOrExplain) : signInOrExplain(opened.wallet)))
-    return true;
-  applicant.value = opened.wallet;
+  const entrant = await makeEntrant(opened, isOwn);
+  if (await entrant.enter(signInOrExplain)) return true;
+  applicant.value = entrant;
   navigate(linkToJoin());
   return false;
 }
@@ -75,13 +74,14 @@ const RememberedWallet = () => <ul class="todo"><li>
 </li></ul>;
 
 export function SignInPage() {
-  const [isOwn, setOwn] = useState(!!ownComputer.value && !isApart());
+  // The setup passes its tick on, because it has another origin.
+  const [isOwn, setOwn] = useState((!!ownComputer.value || route.value[1] === "own") && !isApart());
   const warning = notice.value &&
     <div role="alert"><Note kind="warn" title={t.account.notices[notice.value]}/></div>;
   if (walletId.value) return <Card title={t.account.signedInAs(nameOf(walletId.value))}>
     {warning}
     <Button class="main" href="#home">{t.account.toOffice}</Button>
-    <Button icon="lock" onClick={() => signOut()}>{t.account.signOut}</Button>
+    <Button icon="lock" onClick={signOut}>{t.account.signOut}</Button>
   </Card>;
   const isRemembered = !!rememberedFile.value && !isApart();
   const hasSignOn = !!welcome.value?.sign_on;

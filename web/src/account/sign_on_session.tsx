@@ -18,7 +18,7 @@ import {chooseLanguage, t} from "../texts";
 import "../texts/en/sign_on";
 import {watchIdleTime} from "./idle";
 import {createPreference} from "./preferences";
-import {SIGN_ON_KEY, notice, returnAddress, signIn, signOut} from "./session";
+import {SIGN_ON_KEY, logOut, notice, returnAddress, signIn} from "./session";
 import {SharedClock} from "./shared_clock";
 import {ForeignReturnError, nameProvider, reasonOf, throwExplained} from "./sign_on_failures";
 import {showInterruption} from "./sign_on_interruption";
@@ -116,7 +116,7 @@ function makeSigner(session: string): TabSigner {
 
 /** Ends the session in all tabs, also one that still waits for its wallet. */
 export function leave(reason?: "idle"): void {
-  if (client.signer instanceof TabSigner) return signOut(reason);
+  if (client.signer instanceof TabSigner) return logOut(reason);
   new TabSigner(storedSession.value).logOut(client).catch(() => {});
   notice.value = reason;
 }

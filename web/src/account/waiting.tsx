@@ -17,7 +17,7 @@ import {Button, Note} from "../ui/basics";
 import {listAdmins} from "../widgets/values";
 import {Card, Footer} from "./card";
 import {explainFailure} from "./failures";
-import {applicant, signIn, trySignIn} from "./session";
+import {applicant, trySignIn} from "./session";
 
 type RequestProps = {request: JoinRequest; isLost?: boolean};
 type Progress = {state: "open" | "admitted" | "declined"; failure?: string};
@@ -30,16 +30,16 @@ async function checkRequest({request, isLost}: RequestProps): Promise<Progress> 
   // A request leaves the list when it is admitted, so the list must be read first.
   const isOpen = isLost || (await listJoinRequests(client)).some((one) => one.code === code);
   if (!(await findOwner(keyId))) return {state: isOpen ? "open" : "declined"};
-  if (applicant.value?.keyId === keyId) await signIn(applicant.value);
+  if (applicant.value?.wallet.keyId === keyId) await applicant.value.enter(trySignIn);
   return {state: "admitted"};
 }
 
 /** Only a login shows a visitor of a closed network that the request was accepted. */
 async function checkFromOutside({request}: RequestProps): Promise<Progress> {
-  if (applicant.value?.keyId !== request.wallet)
+  if (applicant.value?.wallet.keyId !== request.wallet)
     return {state: "open", failure: t.closed.forgotten};
   try {
-    return {state: (await trySignIn(applicant.value)) ? "admitted" : "open"};
+    return {state: (await applicant.value.enter(trySignIn)) ? "admitted" : "open"};
   } catch (error) {
     return {state: "open", failure: isTemporary(error) ? undefined : await explainFailure(error)};
   }

@@ -4,7 +4,7 @@ import {Wallet, listJoinRequests, readJoinRequest, requestToJoin} from "jotchain
 import type {Invitation, JoinRequest} from "jotchain/types";
 import {useState} from "preact/hooks";
 import {isOrganisationId, nameMember, showOrganisation, sortedMembers} from "../members/common";
-import {isManager, isOutside, me, nameOf, organisations} from "../state/network";
+import {admins, isManager, isOutside, me, nameOf, organisations} from "../state/network";
 import {useQuery} from "../state/query";
 import type {PageProps} from "../state/router";
 import {client, walletId} from "../state/session";
@@ -21,6 +21,8 @@ import {InvitedOrganisation} from "./invited";
 import {
   NameField, PassphraseFields, createWalletFile, readName, readPassphrase,
 } from "./new_wallet";
+import {OwnComputerChoice} from "./own_files";
+import {makeEntrant} from "./own_session";
 import {applicant} from "./session";
 import {SignInPage} from "./sign_in";
 import {RequestCode, WaitForAdmin} from "./waiting";
@@ -81,16 +83,17 @@ function Apply({isLost, waiting, invitation, lostWallet, lostName, recordKey}: A
   const [file, setFile] = useState<{save: () => void}>();
   const choosesOwner = isLost && !lostWallet;
   const givenName = recordKey ?? lostName;
+  const [isOwn, setOwn] = useState(false);
   async function makeWallet(name: string, passphrase: string) {
     const made = await createWalletFile(name, passphrase);
     setFile(made);
-    return applicant.value = made.wallet;
+    return applicant.value = await makeEntrant({...made, passphrase}, isOwn);
   }
   async function submit(data: FormData) {
     const owner = lostWallet ?? String(data.get("owner"));
     if (isLost && !owner) throw new FieldError("owner", t.account.chooseName);
     const name = choosesOwner ? nameOf(owner) : givenName ?? readName(data);
-    const wallet = applicant.value ?? await makeWallet(name, readPassphrase(data));
+    const {wallet} = applicant.value ?? await makeWallet(name, readPassphrase(data));
     setRequest(await (isLost ? requestNewKey(wallet, name, owner)
       : requestToJoin(client, wallet, name, invitation)));
   }
@@ -99,6 +102,7 @@ function Apply({isLost, waiting, invitation, lostWallet, lostName, recordKey}: A
   const ask = invitation ? t.closed.askToJoin : t.account.askAdmins;
   return <Card title={isLost ? t.account.lost : isNew ? t.account.make : t.account.join}>
     <p>{introduce(isLost)}</p>
+    {choosesOwner && admins.value.length === 1 && <p>{t.account.onlyAdmin.lost}</p>}
     {invitation && <Note kind="good" title={describeInvitation(invitation)}/>}
     {recordKey && <Note kind="lock" title={t.ownRecord.named(showInvisible(recordKey))}>
       {t.ownRecord.whyNamed}
@@ -108,6 +112,7 @@ function Apply({isLost, waiting, invitation, lostWallet, lostName, recordKey}: A
         {choosesOwner ? <OwnerField error={error?.field === "owner" ? error.message : ""}/>
           : !givenName && <NameField error={error}/>}
         {isNew && <PassphraseFields error={error}/>}
+        {isNew && <OwnComputerChoice isTicked={isOwn} onChange={setOwn}/>}
       </>}
     </CardForm>
     {!isNew && !isLost && <a href="#welcome/lost">{t.account.replacesLost}</a>}
@@ -118,7 +123,8 @@ function Apply({isLost, waiting, invitation, lostWallet, lostName, recordKey}: A
 function Join({invitation, recordKey}: Pick<ApplyProps, "invitation" | "recordKey">) {
   const requests = useQuery([], async () =>
     applicant.value && !isOutside.value ? listJoinRequests(client) : []);
-  const isOwn = ({wallet, organisation, post}: JoinRequest) => wallet === applicant.value?.keyId &&
+  const isOwn = ({wallet, organisation, post}: JoinRequest) =>
+    wallet === applicant.value?.wallet.keyId &&
     (!invitation || (organisation === invitation.organisation && post === invitation.post));
   return <Loaded query={requests}>{(all) =>
     <Apply isLost={false} {...{invitation, recordKey}} waiting={all.find(isOwn)}/>}
@@ -152,7 +158,7 @@ function Adopt({invitation}: {invitation: Invitation}) {
 const Lost = ({args: [, wallet, name = ""]}: PageProps) => !isOutside.value ? <Apply isLost/>
   : wallet ? <Apply isLost lostWallet={wallet} lostName={isValidName(name) ? name : undefined}/>
   : <Card title={t.account.lost}>
-    <p>{t.closed.askForLink}</p><Footer/>
+    <p>{t.closed.askForLink}</p><p>{t.account.onlyAdmin.lost}</p><Footer/>
   </Card>;
 
 /** #welcome/record/KEY, and then the organisation if the person joins one. */

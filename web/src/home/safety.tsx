@@ -15,6 +15,7 @@ import {formatList} from "../texts/format";
 import {showInvisible} from "../texts/names";
 import {Note} from "../ui/basics";
 import {AfterRestore} from "./after_restore";
+import {OnlyAdminPrompt} from "./only_admin";
 
 /** Returns the task that names the witnesses that have been absent or unable to vote for two minutes. */
 export async function listSiteTasks(): Promise<Task[]> {
@@ -43,6 +44,7 @@ export function Isolation(): VNode | null {
 export const Prompts = (): VNode => (
   <div class="prompts unprinted">
     <NodeSteps />
+    <OnlyAdminPrompt />
     <KeysPrompt />
     <PublishingPrompt />
   </div>

@@ -20,10 +20,9 @@ import {
   type ByLanguage,
   type Offer,
   type Template,
-  START_SECONDS,
-  callSetup,
   enterOffice,
   explainRefusal,
+  finishSetup,
   linkToOffice,
 } from "./steps";
 
@@ -74,10 +73,9 @@ async function createNetwork({person, template, ...choices}: Plan, offer: Offer)
     name: person.name,
     organisation: choices.organisation?.id,
   });
-  const addresses = await callSetup(
-    {...choices, token, template: template.name},
-    START_SECONDS,
-  ).catch(explainRefusal);
+  const addresses = await finishSetup({...choices, token, template: template.name}, person).catch(
+    explainRefusal,
+  );
   if (offer.public) await enterOffice(person);
   else linkToOffice(addresses, t.setup.created);
 }

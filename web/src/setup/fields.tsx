@@ -13,6 +13,8 @@ import {
   readPassphrase,
 } from "../account/new_wallet";
 import {OwnComputerChoice} from "../account/own_files";
+import {makeEntrant} from "../account/own_session";
+import type {Entrant} from "../account/session";
 import {isOrganisationId} from "../members/common";
 import {t} from "../texts";
 import "../texts/en/setup";
@@ -20,10 +22,8 @@ import {isValidName} from "../texts/names";
 import {Button, Facts, Note} from "../ui/basics";
 
 export type Organisation = {id: string; name: string};
-export type Person = Awaited<ReturnType<typeof createWalletFile>> & {
-  name: string;
-  ownPassphrase?: string;
-};
+export type Person = Awaited<ReturnType<typeof createWalletFile>> &
+  Entrant & {name: string; isOwn: boolean};
 type ErrorProps = {error?: FieldError};
 
 export function readLabel(data: FormData, field: string): string {
@@ -89,8 +89,8 @@ export function PersonFields({error}: ErrorProps): JSX.Element {
 
 export async function makePerson(data: FormData, keyBits: number): Promise<Person> {
   const [name, passphrase] = [readName(data), readPassphrase(data)];
-  const ownPassphrase = data.has("own") ? passphrase : undefined;
-  return {name, ownPassphrase, ...(await createWalletFile(name, passphrase, keyBits))};
+  const [made, isOwn] = [await createWalletFile(name, passphrase, keyBits), data.has("own")];
+  return {name, isOwn, ...made, ...(await makeEntrant({...made, passphrase}, isOwn))};
 }
 
 export type ConfirmProps = {

@@ -27,10 +27,10 @@ import {
 } from "./fields";
 import {
   type Joining,
-  START_SECONDS,
   callSetup,
   enterOffice,
   explainRefusal,
+  finishSetup,
   linkToOffice,
   pause,
 } from "./steps";
@@ -67,7 +67,7 @@ function useJoining({first, isPublic}: Props): [Joining, boolean, (join: Joining
       if (now) setJoin(now);
       // The server answers an empty request when the node is ready.
       const addresses =
-        now?.state === "admitted" && (await callSetup({}, START_SECONDS).catch(() => undefined));
+        now?.state === "admitted" && (await finishSetup({}, manager.value).catch(() => undefined));
       const isReady = isPublic && (addresses || (!now && (await hasNodeStarted())));
       if (isReady) await (first.organisation ? enterOffice() : finishAsManager(first.node));
       else if (addresses) linkToOffice(addresses, t.invitation.ready);

@@ -2,11 +2,11 @@
 // What creating a network and joining one have in common: the server, and the last step.
 import {signal} from "@preact/signals";
 import {ApiError, NetworkError, isTemporary} from "jotchain/errors";
+import type {RequestOptions} from "jotchain/types";
 import type {Wallet} from "jotchain/wallet";
 import type {ComponentChildren as Children, JSX} from "preact";
 import {Card} from "../account/card";
 import {Invitation} from "../members/common";
-import {signInForAllTabs} from "../account/own_session";
 import "../texts/en/setup";
 import type {Person} from "./fields";
 import {client} from "../state/session";
@@ -59,11 +59,18 @@ export const isInOffice = signal(false);
 export const pause = (): Promise<void> =>
   new Promise((resolve) => void setTimeout(resolve, POLL_MS));
 
-/** The server answers the last request when the node listens, which can follow a long download. */
-export const START_SECONDS = 3600;
+export const callSetup = (body?: object, options?: RequestOptions) =>
+  client.transport.request("/setup", {
+    body,
+    token: secret.value,
+    timeoutSeconds: 60,
+    retrySeconds: 0,
+    ...options,
+  });
 
-export const callSetup = (body?: object, timeoutSeconds = 60) =>
-  client.transport.request("/setup", {body, token: secret.value, timeoutSeconds, retrySeconds: 0});
+/** The server answers this request when the node listens, which can follow a long download. */
+export const finishSetup = (body: object, person?: Person): Promise<Addresses> =>
+  callSetup(body, {timeoutSeconds: 3600, query: {own_computer: person?.isOwn}});
 
 export function explainRefusal(error: unknown): never {
   const isGone =
@@ -85,10 +92,7 @@ async function signInWhenKnown(wallet: Wallet, attempts: number): Promise<boolea
 /** Continues as the application, because a reload would forget the key. */
 export async function enterOffice(person?: Person): Promise<void> {
   hasEnded.value = true;
-  const signIn = (wallet: Wallet): Promise<boolean> => signInWhenKnown(wallet, SIGN_IN_ATTEMPTS);
-  if (person?.ownPassphrase)
-    await signInForAllTabs({...person, passphrase: person.ownPassphrase}, signIn);
-  else if (person) await signIn(person.wallet);
+  await person?.enter((wallet) => signInWhenKnown(wallet, SIGN_IN_ATTEMPTS));
   location.replace(client.login ? "#home" : "#sign-in");
   isInOffice.value = true;
 }

@@ -3,6 +3,7 @@ import {signal} from "@preact/signals";
 import {Client} from "jotchain/client";
 import type {Login, Signer} from "jotchain/types";
 import type {ComponentType} from "preact";
+import "./blocked_storage";
 
 /**
  * The id of the wallet that is signed in.  When it changes, all components are made again.  A module

@@ -47,18 +47,19 @@ void check_setup_options(SetupOptions& options) {
 
 void set_up_network(SetupOptions options) {
     const auto& common = options.node.common;
-    const auto show_office = [&] {
-        const auto link = find_sign_in_link(options.node);
+    const auto show_office = [&](const std::string& link) {
         if (!common.json) print("Sign in at " + link);
         if (!options.no_open) launch::open_in_browser(link);
     };
     if (!std::exchange(options.node.detach, false)) return create_and_run(options, show_office);
     // The server of the page has threads, so the process must fork before that server starts.
     options.node.node.log_file = common.home + "/node.log";
-    run_in_background([&](const auto& when_ready) { create_and_run(options, when_ready); });
+    run_in_background([&](const auto& when_ready) {
+        create_and_run(options, [&](const std::string&) { when_ready(); });
+    });
     if (!common.json)
         print("The node runs in the background. Stop it with: jotchain stop --home " + common.home);
-    show_office();
+    show_office(find_sign_in_link(options.node));
 }
 
 }  // namespace
@@ -78,7 +79,8 @@ void finish_setup_and_run(launch::NodeOptions options) {
     page.invitation = pending->invitation;
     page.public_link = pending->link;
     check_setup_options(page);
-    create_and_run(std::move(page), [&home] { hosting::remove_finished_setup(home); });
+    create_and_run(std::move(page),
+                   [&home](const std::string&) { hosting::remove_finished_setup(home); });
 }
 
 void add_setup(cli::CommandLine& line) {

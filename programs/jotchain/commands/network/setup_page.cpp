@@ -91,6 +91,7 @@ class SetupSession {
         http::Respond respond;  // to the page; null if none is open
         std::optional<wire::Magnet> link;
         std::unique_ptr<http::HttpServer> reservation;  // of the node's port, if that is local
+        bool is_own_computer = false;
     };
 
     /// Sets the passphrase for the node, and later its port.
@@ -109,7 +110,8 @@ class SetupSession {
         for (;;) {
             const auto request = server_->wait_for_request();
             if (request && try_request(*request, [&] { write_network(offers, request->body); }))
-                return {request->respond, std::nullopt, std::move(reservation_)};
+                return {request->respond, std::nullopt, std::move(reservation_),
+                        request->is_own_computer};
         }
     }
 
@@ -133,7 +135,7 @@ class SetupSession {
         // An open page sees the admission within a second, and then asks for the node's address.
         for (int second = 0; second < 3; ++second)
             if (const auto request = server_->wait_for_request())
-                return {request->respond, link, std::move(reservation_)};
+                return {request->respond, link, std::move(reservation_), request->is_own_computer};
         return {nullptr, link, std::move(reservation_)};
     }
 
@@ -248,7 +250,8 @@ std::string find_sign_in_link(const launch::NodeOptions& options) {
 
 // The page gets the link to the node only when the node listens.  Until then, another user of the
 // machine could take its port.
-void create_and_run(SetupOptions options, const std::function<void()>& when_ready) {
+void create_and_run(SetupOptions options,
+                    const std::function<void(const std::string&)>& when_ready) {
     std::optional<setup::SetupServer> server;
     auto outcome = run_session(options, server);
     if (!options.node.common.json && !options.is_public())
@@ -265,12 +268,12 @@ void create_and_run(SetupOptions options, const std::function<void()>& when_read
     };
     running.node.when_ready = [&] {
         std::filesystem::remove(options.node.common.home + '/' + setup::kJoiningFile);
+        const auto link = find_sign_in_link(options.node) + (outcome.is_own_computer ? "/own" : "");
         if (outcome.respond)
             std::exchange(outcome.respond, nullptr)(api::json_response(
-                Json::object({{"link", find_sign_in_link(options.node)},
-                              {"origin", find_public_origin(options.node.node)}})));
+                Json::object({{"link", link}, {"origin", find_public_origin(options.node.node)}})));
         server.reset();
-        when_ready();
+        when_ready(link);
     };
     if (outcome.link)
         for (const auto& tracker : outcome.link->trackers) running.node.trackers.push_back(tracker);

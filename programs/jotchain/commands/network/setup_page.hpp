@@ -27,8 +27,9 @@ struct SetupOptions {
 };
 
 /// Serves the page until the network is created or joined, and then runs the node until it is
-/// stopped.  Calls `when_ready` once, on the loop thread of the node.
-void create_and_run(SetupOptions options, const std::function<void()>& when_ready);
+/// stopped.  Calls `when_ready` once, on the loop thread of the node, with the link to sign in.
+void create_and_run(SetupOptions options,
+                    const std::function<void(const std::string&)>& when_ready);
 
 /// Requires: the node runs, because only it knows which port it has got.
 std::string find_sign_in_link(const launch::NodeOptions& options);

@@ -25,9 +25,8 @@ const texts: AccountTexts = {
     signOut: "Abmelden",
     chooseFile: "Wählen Sie Ihre Wallet-Datei.",
     wrongPassphrase:
-      "Diese Passphrase öffnet das Wallet nicht. Wenn sie verloren ist, " +
-      "verwenden Sie das Wiederherstellungsblatt mit „jotchain wallet recover“, oder bitten Sie " +
-      "einen Admin um einen neuen Schlüssel.",
+      "Diese Passphrase öffnet das Wallet nicht. Wenn Sie sie vergessen haben, wählen Sie auf der " +
+      "Anmeldeseite „Wallet verloren“.",
     noWallet: "Diese Datei ist kein Wallet.",
     tooLarge: "Diese Datei ist kein Wallet. Ein Wallet hat höchstens 64 KiB.",
     inHsm:
@@ -38,6 +37,7 @@ const texts: AccountTexts = {
       `Die Uhr dieses Computers geht gegenüber dem Server ${minutes} Minuten ` +
       `${isFast ? "vor" : "nach"}. Stimmt Ihre Uhr, sagen Sie es dem Betreuer des Servers.`,
     usePasskey: "Künftig einen Passkey verwenden, ohne Datei und Passphrase",
+    safariForgets: "Safari vergisst ihn nach einer Woche ohne Besuch. Behalten Sie also die Datei.",
     continueAs: (name) => `Weiter als ${name}`,
     orFile: "Oder öffnen Sie eine Wallet-Datei:",
     passkeyFails:
@@ -73,6 +73,19 @@ const texts: AccountTexts = {
     passkeys: "Wallets mit Passkey",
     keepFile: "Bewahren Sie auch die Wallet-Datei auf. Diese Kopie hat nur dieser Browser.",
     forgetWallet: "Aus diesem Browser entfernen",
+    onlyAdmin: {
+      title: "Sie sind der einzige Admin",
+      advice:
+        "Niemand könnte Ihre Wallet-Datei oder deren Passphrase ersetzen. Machen Sie eine weitere " +
+        "Person zum Admin, oder bewahren Sie eine Kopie von beidem sicher auf.",
+      addAdmin: "Zweiten Admin wählen",
+      hasCopy: "Ich habe eine solche Kopie",
+      lost:
+        "Wenn Sie der einzige Admin sind, kann niemand Ihren Schlüssel ersetzen. Suchen Sie die " +
+        "Datei in Ihren Downloads oder auf einem Computer, der sie sich gemerkt hat. Ohne sie " +
+        "können die anderen weiterarbeiten, und wer den Server betreut, kann die Einträge für ein " +
+        "neues Netzwerk exportieren.",
+    },
     notices: {
       idle: "Sie wurden abgemeldet, weil die Anwendung eine Weile nicht benutzt wurde.",
       ended: "Ihre Sitzung ist beendet. Melden Sie sich erneut an.",

@@ -24,8 +24,8 @@ const texts = {
     signOut: "Sign out",
     chooseFile: "Choose your wallet file.",
     wrongPassphrase:
-      "This passphrase does not open the wallet. If it is lost, use the " +
-      "recovery sheet with “jotchain wallet recover”, or ask an admin for a new key.",
+      "This passphrase does not open the wallet. If you have forgotten it, choose " +
+      "“I lost my wallet” on the sign-in page.",
     noWallet: "This file is not a wallet.",
     tooLarge: "This file is not a wallet. A wallet has at most 64 KiB.",
     inHsm: "This file contains no key. For a wallet in an HSM, run “jotchain login --browser”.",
@@ -36,6 +36,7 @@ const texts = {
       `This computer’s clock is ${minutes} minutes ${isFast ? "ahead of" : "behind"} that of the ` +
       "server. If yours is right, tell the person who runs the server.",
     usePasskey: "Use a passkey next time, without file and passphrase",
+    safariForgets: "Safari forgets it after a week without a visit, so keep the file.",
     continueAs: (name: string) => `Continue as ${name}`,
     orFile: "Or open a wallet file:",
     passkeyFails:
@@ -63,6 +64,18 @@ const texts = {
     passkeys: "Wallets with a passkey",
     keepFile: "Keep the wallet file too. Only this browser has this copy.",
     forgetWallet: "Remove from this browser",
+    onlyAdmin: {
+      title: "You are the only admin",
+      advice:
+        "Nobody could replace your wallet file or its passphrase. Make a colleague an admin too, " +
+        "or keep a copy of both in a safe place.",
+      addAdmin: "Choose a second admin",
+      hasCopy: "I have such a copy",
+      lost:
+        "If you are the only admin, nobody can replace your key. Look for the file among your " +
+        "downloads, or on a computer that remembers it. Without it, your colleagues can go on " +
+        "working, and the person who runs the server can export the records for a new network.",
+    },
     notices: {
       idle: "You were signed out, because the application was not used for a while.",
       ended: "Your session has ended. Sign in again.",
