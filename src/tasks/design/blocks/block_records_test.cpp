@@ -43,6 +43,18 @@ std::string propose_source(const std::string& file, const SheetChoices& chosen =
     return propose(survey_file(file, choices, [] {}), choices).source;
 }
 
+TEST(OddRows, keep_an_item_with_only_a_name_if_other_records_lack_their_id) {
+    const auto list_parts = [](const std::string& position) {
+        return "Position,Name,Number\n" + position +
+               ",Nixie tube,IN14\nT3,Transistor,MPSA92\n"
+               "D6,Zener diode,ZD62\nC9,Capacitor,CA100\nR4,Large resistor,KO390\n"
+               "R6,Small resistor,KO33\nR7,Fuse,FU2\nR8,Coil,CO4\nR9,Switch,SW1\nU1,Driver,HV58\n"
+               "U2,Timer,NE55\n,Nuts and bolts,\nU3,Clock,DS13\n";
+    };
+    EXPECT_THAT(describe_blocks(list_parts("")), ElementsAre(Not(HasSubstr("odd"))));
+    EXPECT_THAT(describe_blocks(list_parts("V1")), ElementsAre(HasSubstr("odd 13")));
+}
+
 TEST(OddRows, include_a_sum_below_the_header_until_the_user_keeps_it) {
     const auto file = make_workbook({{"Dues",
                                       {{"Member", "Team", "March"},

@@ -48,6 +48,9 @@ bool is_lone(const RowComparison& row) { return row.inputs == 1 && row.gaps > 0;
 bool is_copy_without_name(const RowComparison& row) {
     return row.lacks_id && row.inputs == row.constants;
 }
+bool lacks_only_id(const RowComparison& row) {
+    return row.lacks_id && row.gaps == 1 && row.texts > 1 && row.contradictions == 0;
+}
 /// It may have a label, but it lacks a text that the others have.
 bool has_only_figures(const RowComparison& row) {
     return row.texts <= 1 && row.numbers > 0 && row.text_gaps > 0;
@@ -62,6 +65,7 @@ class OddRowFinder {
         for (std::size_t index = 0; index < compared_.size(); ++index) {
             if (compared_[index].gaps == 0) complete_end_ = index + 1;
             if (compared_[index].inputs > 1) filled_end_ = index + 1;
+            if (lacks_only_id(compared_[index])) has_optional_ids_ = true;
         }
         for (std::size_t index = 1; index < complete_end_; ++index)
             if (is_lone(compared_[index]) && is_set_off(index)) has_headings_ = true;
@@ -354,6 +358,9 @@ class OddRowFinder {
         const bool is_name = row.label == lead_ && lead_ > body_.begin &&
                              usual.look == CellLook::words && usual_[body_.begin].count > 0;
         if (is_name && !is_sentence) return false;
+        // In a list of parts, screws have neither a position nor a number.
+        if (has_optional_ids_ && row.label != lead_ && usual.is_filled && !is_apart_)
+            return is_set_off(index);
         return is_set_off(index) || is_sentence || is_misplaced(row) ||
                (!has_records_ && has_headings_) || (is_apart_ && index >= complete_end_);
     }
@@ -393,7 +400,8 @@ class OddRowFinder {
     std::vector<RowComparison> compared_;
     std::size_t complete_end_ = 0;  // the index after the last row without a gap
     std::size_t filled_end_ = 0;    // that after the last row with several inputs
-    bool has_headings_ = false;     // some are set off
+    bool has_optional_ids_ = false;
+    bool has_headings_ = false;  // some are set off
     // Of the rows above the present one:
     std::set<std::size_t> breaks_;  // the number of records above each empty row, total or header
     std::size_t above_header_ = 0;  // that above the last repeated header, which begins a group
