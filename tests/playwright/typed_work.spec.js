@@ -51,6 +51,20 @@ test("a form moves to the next version", async ({office, usualRegister: node}) =
     await expect(office.locator(".members")).toContainText("@");
     expect(await readHolder(node, "H002")).not.toHaveProperty("postcode");
   });
+
+  await test.step("a column that is renamed during the saving is no conflict", async () => {
+    await goTo(office, "records/holders/H003");
+    await click(office.locator(".head"), "Correct");
+    await field("Road").fill("Quay 2");
+    const held = new Promise((resolve) => office.route("**/H003/history*", resolve, {times: 1}));
+    await click(dialog, "Save");
+    const request = await held;
+    await rename(node, "mail", "contact");
+    await expect(office.locator(".members")).toContainText("Contact");
+    await request.continue();
+    await expect(dialog).toBeHidden();
+    await expect(office.locator(".members")).toContainText("Quay 2");
+  });
 });
 
 test("the Back button asks before it discards a filled form", async ({office}) => {

@@ -113,7 +113,10 @@ async function submitCorrection(correction: Correction, mayRepeat = true): Promi
   const versions = await unlessOffline(() => readVersions(collection, key, 20)) ?? [];
   const newest = toCurrentForm(collection, versions[0]?.value);
   const columns = listColumns(collection);
-  const others = (newest === undefined ? [] : findDifferences(seen.value, newest, columns))
+  // After a new version of the register, one revision can have two forms.
+  const isSeen = newest === undefined ||
+    (takesRevision(correction.called) && revisionOf(newest) === revisionOf(seen.value));
+  const others = (isSeen ? [] : findDifferences(toCurrentForm(collection, seen.value), newest, columns))
     .filter(isContent).map((one) => ({...one,
       column: findOrMakeColumn(columns, scopeOfCollection(collection), [one.name]),
       version: versions.find(({changed}) => changed.includes(one.name)) ?? versions[0]}))
