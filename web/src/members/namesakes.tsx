@@ -8,20 +8,25 @@ import {t} from "../texts";
 import {formatClock, formatDay} from "../texts/format";
 import {listNamesakes} from "./common";
 
-const readFirstVersion = async (wallet: string): Promise<Version<unknown> | undefined> =>
-  (await readVersions("wallets", wallet)).at(-1);
+const readFirstVersion = async (
+  wallet: string,
+): Promise<[string, Version<unknown> | undefined]> => [
+  wallet,
+  (await readVersions("wallets", wallet)).at(-1),
+];
 
 /** Says when a wallet was admitted, if another one has a similar name. */
 export function Admission({id}: {id: string}): VNode | null {
   const ids = listNamesakes(id);
   const {data} = useQuery(
     [],
-    async () => Promise.all(ids.length > 1 ? ids.map(readFirstVersion) : []),
+    // The last answer stays while the next one loads, and the ids can change their order.
+    async () => new Map(await Promise.all(ids.length > 1 ? ids.map(readFirstVersion) : [])),
     ids,
   );
-  const own = data?.[ids.indexOf(id)];
-  if (!own) return null;
-  const others = data.flatMap((one) => (one && one !== own ? one.height : []));
+  const own = data?.get(id);
+  if (!data || !own) return null;
+  const others = [...data.values()].flatMap((one) => (one && one !== own ? one.height : []));
   const rank = others.every((height) => height < own.height)
     ? t.members.newestOfName
     : others.some((height) => height > own.height) && t.members.olderOfName;
