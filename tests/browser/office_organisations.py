@@ -226,7 +226,7 @@ manager.see_no("The admins have appointed")
 manager.see(f"{DAVE.name} Manager", "tbody")
 
 # The approval of a contract has the node's words.  The form then says that its readers have changed.
-# A member cannot get more readers, so the new version has another collection.  The old one has private values, and stays.
+# A member cannot get more readers, so the new version has another collection.  The old one must stay.
 kept, = (line for line in CONTRACT.splitlines() if line.startswith("collection"))
 register_contract(beta_node, CONTRACT.replace("version 1", "version 2").replace("private(owner)", "private")
                   .replace("instruments", "devices") + kept)
